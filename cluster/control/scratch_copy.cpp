@@ -4,6 +4,7 @@
 #include "cluster/control/scratch_copy.h"
 
 #include "cluster/control/action/timer_actions.h"
+#include "cluster/control/rewind/situation_file.h"
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/supervisor/local_cluster.h"
@@ -40,31 +41,61 @@ base::Result<std::unique_ptr<ScratchCopy>> ScratchCopy::create(Cluster& original
     auto* const supervisor = dynamic_cast<LocalCluster*>(&original);
     if (supervisor == nullptr) return base::Error{base::Errc::internal, "another program supervises the cluster"};
     std::unique_ptr<ScratchCopy> out(new ScratchCopy);
-    const auto mark = [&out](const ClusterSpec& copy) {
-        out->m_marker = lockScratchMarker(copy.directory, O_CREAT);
-        return out->m_marker ? base::Status() : ioError("cannot create a file in " + copy.directory, errno);
-    };
-    const base::Status copied = supervisor->whileIdle([&](const ClusterStatus& status, std::vector<Action> actions) {
+    out->m_exact = original.clock()->isInLockstep();
+    const base::Status copied =
+        out->m_exact ? out->copyRun(*supervisor, options) : out->copyDisks(*supervisor, options);
+    if (!copied) return copied.error();
+    return base::Result<std::unique_ptr<ScratchCopy>>(std::move(out));
+}
+
+base::Status ScratchCopy::mark(const std::string& directory) {
+    m_marker = lockScratchMarker(directory, O_CREAT);
+    return m_marker ? base::Status() : ioError("cannot create a file in " + directory, errno);
+}
+
+base::Status ScratchCopy::copyRun(LocalCluster& original, const Options& options) {
+    const std::string file = original.status().spec.directory + "/copy" + kSituationSuffix;
+    base::Status status = original.saveMoment(file, options.stampNs);
+    if (status) status = importSituation(file, options.name);
+    std::error_code ignored;
+    std::filesystem::remove(file, ignored);
+    if (!status) return status;
+    m_name = options.name;
+    return mark(clusterDirectory(m_name));
+}
+
+// Only a running node reports its log. So the nodes that are down start too, and go down again before any timer runs.
+base::Status ScratchCopy::copyDisks(LocalCluster& original, const Options& options) {
+    return original.whileIdle([&](const ClusterStatus& status, std::vector<Action> actions) {
         ClusterSpec spec = status.spec;
         if (options.paceAfterSchedule) spec.timing = paceOf(spec.pace = *options.paceAfterSchedule);
-        if (const auto copy = copyAnyCluster(spec, options.name, mark); !copy) return base::Status(copy.error());
-        out->m_name = options.name;
+        const auto copy =
+            copyAnyCluster(spec, options.name, [this](const ClusterSpec& made) { return mark(made.directory); });
+        if (!copy) return base::Status(copy.error());
+        m_name = options.name;
         // With held timers, the restarted nodes would never elect a leader.
         std::erase_if(actions, [&options](const Action& action) {
             const auto* hold = std::get_if<HoldLink>(&action);
             return hold != nullptr && (targetsTimers(hold->to) || options.paceAfterSchedule);
         });
-        out->m_startActions = std::move(actions);
-        for (const NodeStatus& node : status.nodes)
-            if (node.process == observe::ProcessState::paused)
-                out->m_laterActions.emplace_back(PauseNode{node.spec.name});
-        for (const NodeStatus& node : status.nodes)
-            if (node.process == observe::ProcessState::running && node.spec.name == options.leader)
-                out->m_laterActions.emplace_back(Campaign{options.leader});
+        m_startActions = std::move(actions);
+        m_startActions.insert(m_startActions.begin(), holdTimers(true));
+        bool leaderIsUp = false;
+        for (const NodeStatus& node : status.nodes) {
+            const std::string& name = node.spec.name;
+            std::error_code error;
+            leaderIsUp |= node.process == observe::ProcessState::running && name == options.leader;
+            if (node.process == observe::ProcessState::paused) m_laterActions.emplace_back(PauseNode{name});
+            if (node.process != observe::ProcessState::stopped ||
+                !std::filesystem::exists(node.spec.dataDir + "/member/wal", error))
+                continue;
+            m_startActions.emplace_back(StartNode{name});
+            m_laterActions.emplace_back(KillNode{name});
+        }
+        m_laterActions.emplace_back(holdTimers(false));
+        if (leaderIsUp) m_laterActions.emplace_back(Campaign{options.leader});
         return base::Status();
     });
-    if (!copied) return copied.error();
-    return base::Result<std::unique_ptr<ScratchCopy>>(std::move(out));
 }
 
 ScratchCopy::~ScratchCopy() {
@@ -76,7 +107,7 @@ ScratchCopy::~ScratchCopy() {
     (void)destroyCluster(m_name);  // if this fails, deleteAbandoned() tries again
 }
 
-base::Status ScratchCopy::start(Cluster& copy) const {
+base::Status ScratchCopy::start(Cluster& copy) {
     base::Status first;
     const auto applyAll = [&](const std::vector<Action>& actions) {
         for (const Action& action : actions)
@@ -84,8 +115,22 @@ base::Status ScratchCopy::start(Cluster& copy) const {
     };
     applyAll(m_startActions);
     awaitServingNodes(copy);
+    const auto isRunning = [](const NodeStatus& node) { return node.process == observe::ProcessState::running; };
+    awaitReports(static_cast<std::size_t>(std::ranges::count_if(copy.status().nodes, isRunning)));
     applyAll(m_laterActions);
     return first;
+}
+
+void ScratchCopy::noteEvents(const std::vector<observe::Event>& events) {
+    const std::lock_guard lock(m_mutex);
+    for (const observe::Event& event : events)
+        if (std::holds_alternative<observe::Shared<observe::FullState>>(event.kind)) m_reporters.insert(event.node);
+    m_reported.notify_all();
+}
+
+void ScratchCopy::awaitReports(std::size_t nodes) {
+    std::unique_lock lock(m_mutex);
+    m_reported.wait_for(lock, std::chrono::seconds(5), [&] { return m_reporters.size() >= nodes; });
 }
 
 void ScratchCopy::deleteAbandoned() {

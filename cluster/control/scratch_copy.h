@@ -1,18 +1,24 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// ScratchCopy is a copy of a running cluster to experiment on, which is deleted with the object. It has the original's
-// disks and faults, and the same nodes are up. Whatever the nodes had only in memory is lost, as after a restart.
+// ScratchCopy is a copy of a running cluster to experiment on, which is deleted with the object. The copy of a
+// rewindable cluster repeats the original's run, so it is exact. Any other copy has the original's disks and faults,
+// and the same nodes are up, but whatever the nodes had only in memory is lost, as after a restart.
 #pragma once
 
 #include "cluster/control/controller.h"
 #include "cluster/control/fd.h"
 
+#include <condition_variable>
 #include <memory>
+#include <mutex>
+#include <set>
 #include <string>
 #include <vector>
 
 namespace raftarium::control {
+
+class LocalCluster;
 
 class ScratchCopy {
 public:
@@ -21,6 +27,7 @@ public:
         std::string leader;  // this node starts the first election, so that it usually leads again; may be empty
         // A schedule holds every message and slows the timers down, so the copy gets this pace and no held links.
         std::optional<PacePreset> paceAfterSchedule;
+        std::optional<base::Nanoseconds> stampNs;  // an exact copy can be of this earlier moment
     };
 
     // This process must supervise `original`, which must have a cluster clock. No node is started.
@@ -29,18 +36,29 @@ public:
     ScratchCopy(const ScratchCopy&) = delete;
     ScratchCopy& operator=(const ScratchCopy&) = delete;
 
-    // Injects the faults and starts the nodes. `copy` is the cluster opened under the name in the options.
-    base::Status start(Cluster& copy) const;
+    // An exact copy resumes by itself when it is opened under the name in the options, and is then paused.
+    bool isExact() const { return m_exact; }
+    // Injects the faults and starts the nodes of any other copy. Its observer must call noteEvents() meanwhile.
+    base::Status start(Cluster& copy);
+    void noteEvents(const std::vector<observe::Event>& events);
 
     // Deletes the copies of programs that crashed.
     static void deleteAbandoned();
 
 private:
     ScratchCopy() = default;
+    base::Status mark(const std::string& directory);
+    base::Status copyRun(LocalCluster& original, const Options& options);
+    base::Status copyDisks(LocalCluster& original, const Options& options);
+    void awaitReports(std::size_t nodes);
 
     std::string m_name;  // empty until the directory exists
     Fd m_marker;         // a file in that directory, locked for as long as its owner lives
-    std::vector<Action> m_startActions, m_laterActions;  // the later ones need nodes that are serving
+    bool m_exact = false;
+    std::vector<Action> m_startActions, m_laterActions;  // the later ones need nodes that have reported their logs
+    std::mutex m_mutex;
+    std::condition_variable m_reported;
+    std::set<observe::NodeId> m_reporters;
 };
 
 }  // namespace raftarium::control

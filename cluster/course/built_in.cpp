@@ -31,7 +31,6 @@ Item lessonItem(const lesson::Lesson& source) {
     item.questions = static_cast<int>(source.questions());
     item.canSwitchToEtcd = !source.usesEtcd() && !lesson::whyNotOnEtcd(source);
     for (const auto& part : source.plan) item.plan.push_back({part.minutes, part.text});
-    for (const auto& belief : source.misconceptions) item.misconceptions.push_back({belief.wrong, belief.right});
     for (const auto& step : source.steps) {
         if (step.term.empty()) continue;
         item.terms.push_back(step.term);

@@ -19,10 +19,11 @@ std::size_t positionIn(const std::vector<Item>& items, const Item& wanted) {
     return static_cast<std::size_t>(found - items.begin());
 }
 
-// Returns chapters.size() if there is no such chapter.
+// Returns chapters.size() if there is no such chapter. A numbered chapter holds items of any kind.
 std::size_t chapterPosition(const std::vector<Chapter>& chapters, ItemKind kind, int part) {
-    const auto found = std::ranges::find_if(
-        chapters, [kind, part](const Chapter& chapter) { return chapter.kind == kind && chapter.part == part; });
+    const auto found = std::ranges::find_if(chapters, [kind, part](const Chapter& chapter) {
+        return chapter.part == part && (part != 0 || chapter.kind == kind);
+    });
     return static_cast<std::size_t>(found - chapters.begin());
 }
 
@@ -70,7 +71,8 @@ Course assembleCourse(const Course& outline, std::vector<Item> items) {
 
 std::vector<std::string> findMismatches(const Course& outline, const std::vector<Item>& items) {
     std::vector<std::string> problems;
-    for (const Item& item : items) {
+    for (Item item : items) {
+        applyOutline(outline, item);
         if (positionIn(outline.items, item) == outline.items.size())
             problems.push_back(item.id() + " is not listed in the course file");
         if (chapterPosition(outline.chapters, item.kind, item.part) == outline.chapters.size())

@@ -24,9 +24,6 @@ struct Item {
         int minutes = 0;
         base::LocalizedText text;
     };
-    struct Misconception {
-        base::LocalizedText wrong, right;
-    };
 
     ItemKind kind = ItemKind::lesson;
     std::string name;  // unique within its kind
@@ -36,7 +33,7 @@ struct Item {
     base::LocalizedText keywords;  // separated by commas, the main topic first
     Thumbnail thumbnail;
 
-    // A lesson's own file sets these fields. The course file sets them for the opener and for exercises.
+    // A lesson's own file sets these fields. The course file sets them for the opener, exercises and puzzles.
     int part = 0;  // the number of its chapter, or 0
     int minutes = 0;
 
@@ -47,7 +44,6 @@ struct Item {
     int steps = 0, questions = 0;  // a puzzle's steps are the moves of its best solution
     bool canSwitchToEtcd = false;  // a lesson that normally runs on Raftarium nodes can also run on real etcd
     std::vector<PlanPart> plan;
-    std::vector<Misconception> misconceptions;
     base::TextTemplate disabledRule;          // schedules only
     std::vector<base::LocalizedText> goals;   // exercises only
     std::vector<base::LocalizedText> terms;   // the terms that a lesson's steps introduce, and their synonyms
@@ -70,7 +66,7 @@ struct Course {
 
 // Fills the chapters of `outline` (see course_file.h) with `items`, and drops the empty chapters. An item that the
 // outline does not list gets a generic thumbnail, and its description serves as its summary. Lessons keep their order,
-// except that the outline's first lesson leads. Schedules and exercises follow the outline's order.
+// except that the outline's first lesson leads. The other items follow them, in the outline's order.
 Course assembleCourse(const Course& outline, std::vector<Item> items);
 
 // Returns one sentence for each disagreement between the outline and the items, such as an unlisted lesson.

@@ -86,7 +86,7 @@ base::Result<Course> parseOutline(const std::string& text, const std::string& fi
             if (!ids.insert(item.id()).second) reader.note(node, "\"" + item.name + "\" is listed twice");
         }
         const auto takesTheRest = [&list](const Chapter& one) { return one.kind == list.kind && one.part == 0; };
-        const bool isNeeded = list.kind != ItemKind::puzzle || (*root)[list.key];
+        const bool isNeeded = list.kind != ItemKind::puzzle;  // a puzzle can name its chapter
         if (isNeeded && std::ranges::none_of(outline.chapters, takesTheRest))
             reader.note(*root, "add a chapter with \"holds: " + std::string(list.key) + "\"");
     }

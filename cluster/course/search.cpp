@@ -86,6 +86,7 @@ SearchIndex::SearchIndex(const Course& course) {
         entry.add(item.summary, kSummaryWeight);
         entry.add(item.about, kAboutWeight);
         if (entry.isLesson) entry.add(base::localize(RAFTARIUM_TEXT("Course", "lesson")), kChapterWeight);
+        if (item.kind == ItemKind::puzzle) entry.add(base::localize(RAFTARIUM_TEXT("Course", "puzzles")), kTitleWeight);
     }
     for (const Chapter& chapter : course.chapters)
         for (const std::size_t item : chapter.items) m_entries[item].add(chapter.title, kChapterWeight);

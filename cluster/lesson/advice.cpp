@@ -34,15 +34,15 @@ public:
              {std::pair(&step.ask, "question"), {&step.task, "task"}, {&step.first, "text"}})
             checkNodesAreKnown(*words, what);
         for (const Choice& choice : step.choices) checkNodesAreKnown(choice.text, "choice");
-        if (!step.ask.empty() && !step.review && step.commands.empty())
+        if (!step.ask.empty() && !step.review && step.commands.empty() && !step.done && step.pick == Pick::none)
             say("nothing happens after this question is answered; either add an action, or mark it as a review "
                 "question if it is about something already shown");
-        if (!step.task.empty() && step.mistakes.empty())
+        if (!step.task.empty() && !step.isDirected() && step.mistakes.empty())
             say("this task lists no \"mistakes\"; add wrong attempts, and check that the task rejects them with "
                 "'lesson run --mistakes'");
-        if (!step.task.empty() && step.ask.empty() && !step.commands.empty())
+        if (!step.task.empty() && step.ask.empty() && !step.done && !step.commands.empty())
             say("\"do\" is ignored in a task; move these commands to a setup step before it");
-        for (const std::vector<Command>* commands : {&step.commands, &step.solution})
+        for (const std::vector<Command>* commands : {&step.solution, &step.commands})
             for (const Command& command : *commands)
                 command.until() != nullptr ? noteWaited(command.until()->text()) : noteWrites(command);
         if (step.wait) noteWaited(step.wait->text());

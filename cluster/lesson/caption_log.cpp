@@ -38,7 +38,9 @@ std::optional<observe::Caption> CaptionLog::look(const Run& run, observe::TimeNs
     if (m_askedNs == 0 && run.currentAnswer() != nullptr) m_askedNs = nowNs;
     if (run.phase() == Run::Phase::question) return {};
     const bool told = run.phase() == Run::Phase::caption;
-    if ((!told && !run.isAnnouncing() && run.phase() != Run::Phase::task) || run.text() == m_text) return {};
+    // A sheet's captions tell the whole story, and its viewers cannot act. A question is recorded with its caption.
+    const bool isTask = run.phase() == Run::Phase::task && run.lesson().looks != "sheet" && m_askedNs == 0;
+    if ((!told && !run.isAnnouncing() && !isTask) || run.text() == m_text) return {};
     m_text = run.text();
     observe::Caption caption;
     caption.atNs = nowNs;

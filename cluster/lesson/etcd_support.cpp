@@ -47,6 +47,7 @@ std::vector<const Expression*> expressionsOf(const Step& step) {
             for (const Placeholder& placeholder : command.placeholders) all.push_back(&placeholder.expression);
         }
     }
+    if (step.done) all.push_back(&*step.done);
     if (step.wait) all.push_back(&*step.wait);
     if (step.entry) all.push_back(&*step.entry);
     return all;
@@ -103,6 +104,7 @@ base::Status useEtcd(Lesson& lesson, const std::string& program) {
             {RAFTARIUM_TEXT("Lesson", "the lesson {0} cannot run on etcd because {1}"), {lesson.name, *obstacle}});
     if (!lesson.besideEtcd) lesson.cluster.engine = control::EngineKind::etcd;
     lesson.cluster.etcdProgram = program;
+    lesson.rewindable = false;
     return {};
 }
 

@@ -61,7 +61,7 @@ private:
 base::Result<std::unique_ptr<HeadlessRun>> HeadlessRun::start(const Lesson& lesson, HeadlessOptions options) {
     if (!options.recording.empty()) options.pace = control::paceOf(lesson.cluster.pace);
     auto cluster = ObservedCluster::start({lesson.cluster, options.nodeProgram, options.pace, options.recording,
-                                           lesson.title.en, lesson.usesEtcd() ? 1 : options.speed});
+                                           lesson.title.en, lesson.usesEtcd() ? 1 : options.speed, lesson.rewindable});
     if (!cluster) return cluster.error();
     std::unique_ptr<ObservedCluster> beside;
     if (lesson.besideEtcd) {

@@ -35,6 +35,9 @@ struct Mistake {
     std::vector<Command> commands;  // empty if the student does nothing
 };
 
+// A question may be answered on the picture or with a number. Its choices are then for phones and handouts.
+enum class Pick : std::uint8_t { none, node, entry, message, number };
+
 struct Choice {
     LocalizedText text;
     // This is evaluated once the outcome is known. It must hold for exactly one choice of a question.
@@ -42,13 +45,16 @@ struct Choice {
     std::size_t id = 0;  // its index in the file, which is what saved progress refers to
     // The author expects `right` to hold. A headless run fails if it does not; the app ignores this.
     bool expected = false;
+    // What the student picks to make this choice, as pick.h describes. It may have placeholders, or be empty.
+    std::string value{};
 };
 
 // A View says what the window shows from this step on. An empty field leaves the window as it is.
 struct View {
-    std::string picture;  // one of observe::kViewNames
-    std::string tab;      // the inspector tab, named as for --tab
-    std::string select;   // a node; may have placeholders
+    std::string picture;    // one of observe::kViewNames
+    std::string tab;        // the inspector tab, named as for --tab
+    std::string workspace;  // "keys" or "wal" takes the place of the stage, for this step only
+    std::string select;     // a node; may have placeholders
     // The index of the log entry to highlight, or 0. It is the value of Step::entry.
     std::int64_t entry = 0;
     bool pause = false;   // freezes the view while the caption is shown; the cluster keeps running
@@ -66,8 +72,14 @@ struct Step {
 
     LocalizedText ask;            // a question that is asked before the commands run
     std::vector<Choice> choices;  // in the order shown
+    Pick pick = Pick::none;
 
-    LocalizedText task;  // the student may make `wait` true in any way
+    LocalizedText task;  // the student has to make goal() true
+    // A directed task names one action, and allows no other. This is its label on the Next button, which performs it.
+    LocalizedText action;
+    bool typed = false;  // the action is a command line, which Next enters in the console
+    // With this, the task can follow a question, and the commands follow the task. Without it, they are ignored.
+    std::optional<Expression> done;
     std::vector<Hint> hints;
     std::vector<Command> solution;
     std::vector<Mistake> mistakes;
@@ -93,6 +105,8 @@ struct Step {
     std::optional<std::size_t> replay;
     bool showsPresent = true;
 
+    bool isDirected() const { return !action.empty(); }
+    const std::optional<Expression>& goal() const { return done ? done : wait; }
     bool hasNoPicture() const { return !ask.empty() && !showsPresent && !replay; }
 };
 
@@ -115,6 +129,8 @@ struct Lesson {
     LocalizedText title, about;
     int minutes = 0;  // for a student who works alone
     control::CreateOptions cluster;
+    bool rewindable = false;  // the cluster runs in lockstep, so a copy of it can continue from any moment
+    bool builtIn = false;
     // A second cluster of real etcd runs beside the first. Each command runs on both, and each condition must hold on
     // both. Names and captions take their values from the first.
     bool besideEtcd = false;

@@ -31,7 +31,7 @@ public:
     void arrange(const YAML::Node& node, Step& step) {
         const bool holds = node.IsMap() && node["hold"];
         if (holds && m_yaml.text(node["hold"]) != "timers") m_yaml.note(node["hold"], "only \"timers\" can be held");
-        if (!step.task.empty()) {
+        if (!step.task.empty() && !step.done) {
             if (holds)
                 m_yaml.note(node["hold"], "a task cannot hold the timers, because the student controls the cluster");
             return;
@@ -137,7 +137,7 @@ base::Result<Lesson> parseLesson(const std::string& text, const std::string& fil
     const YAML::Node& root = *loaded;
     if (!yaml.isMap(root, "a lesson",
                     {"place", "number", "title", "about", "minutes", "looks", "cluster", "engine", "steps", "review",
-                     "plan", "misconceptions"}))
+                     "plan", "misconceptions", "rewindable"}))
         return yaml.error();
     Lesson lesson;
     lesson.name = name;
@@ -151,6 +151,10 @@ base::Result<Lesson> parseLesson(const std::string& text, const std::string& fil
     lesson.about = steps.requiredText(root, "about", StepReader::kProse);
     lesson.cluster.name = "lesson-" + name;
     readCluster(yaml, root["cluster"], lesson.cluster);
+    lesson.rewindable = yaml.flag(root, "rewindable", false);
+    if (lesson.rewindable &&
+        (lesson.cluster.pace != control::PacePreset::classroom || !lesson.cluster.missingRule.empty()))
+        yaml.note(root["rewindable"], "a rewindable lesson needs the classroom pace and all of Raft's rules");
     steps.setClusterSize(lesson.cluster.nodes);
     TimerHolds timers(yaml);
     for (const YAML::Node& item : yaml.list(root, "steps")) {
@@ -160,7 +164,8 @@ base::Result<Lesson> parseLesson(const std::string& text, const std::string& fil
     }
     if (lesson.steps.empty()) yaml.note(root, "a lesson needs \"steps\"");
     for (const Step& step : lesson.steps)
-        if (lesson.looks == "sheet" && (!step.ask.empty() || !step.task.empty() || !step.first.empty()))
+        if (lesson.looks == "sheet" &&
+            (!step.ask.empty() || (!step.task.empty() && !step.isDirected()) || !step.first.empty()))
             yaml.note(step.fileLine,
                       "a sheet can only use \"say\": it has no questions, and its captions appear before any action");
     for (const YAML::Node& item : yaml.list(root, "review")) {

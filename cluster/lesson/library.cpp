@@ -4,6 +4,7 @@
 #include "cluster/lesson/library.h"
 
 #include "cluster/archive/file_use.h"
+#include "cluster/lesson/first_edition.h"
 #include "cluster/lesson/lesson_file.h"
 #include "cluster/yaml/embedded_file.h"
 
@@ -17,7 +18,9 @@ namespace raftarium::lesson {
 namespace {
 
 base::Result<Lesson> parseBuiltInLesson(const yaml::EmbeddedFile& file) {
-    return parseLesson(file.text, std::string(file.name) + ".yaml", file.name);
+    auto lesson = parseLesson(file.text, std::string(file.name) + ".yaml", file.name);
+    if (lesson) lesson->builtIn = true;
+    return lesson;
 }
 
 base::Result<std::vector<Lesson>> readAll() {
@@ -63,9 +66,13 @@ std::string nameOfLessonAfter(const std::string& name) {
 
 base::Result<Lesson> findLesson(const std::string& wanted) {
     if (yaml::meansFile(wanted)) return readLesson(wanted);
+    std::string_view name = wanted;
+    for (const EarlierLesson& earlier : firstEdition())
+        if (!wanted.empty() && (wanted == earlier.name || wanted == earlier.place || wanted == earlier.number))
+            name = earlier.successor;
     // Parsing all lessons takes a noticeable time, and a name selects its file without that.
     for (const yaml::EmbeddedFile& file : lessonFiles())
-        if (wanted == file.name) return parseBuiltInLesson(file);
+        if (name == file.name) return parseBuiltInLesson(file);
     auto all = allLessons();
     if (!all) return all.error();
     std::string names;

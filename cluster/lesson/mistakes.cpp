@@ -29,6 +29,8 @@ Lesson withMistake(Lesson lesson, std::size_t step, const Mistake& mistake) {
     lesson.steps.resize(step + 1);
     Step& task = lesson.steps.back();
     task.solution = mistake.commands;
+    if (task.done) task.wait = task.done;
+    task.commands.clear();
     task.withinMs = std::max(task.withinMs, Step().withinMs);  // the attempt must not time out while it settles
     return lesson;
 }
@@ -42,7 +44,7 @@ base::Status playMistake(const Lesson& lesson, std::size_t step, const Mistake& 
     if (!started) return started.error();
     HeadlessRun& headless = **started;
     const Run& run = headless.run();
-    const Expression& goal = *lesson.steps[step].wait;
+    const Expression& goal = *lesson.steps[step].goal();
     const auto facts = [&] { return goal.answers(headless.state(), run.names()); };
 
     // The app samples the state at arbitrary moments, so it could accept a condition that holds only briefly.
@@ -65,7 +67,8 @@ base::Status playMistake(const Lesson& lesson, std::size_t step, const Mistake& 
     if (accepted)
         return base::Error{base::Errc::aborted, lesson.name + ", step " + std::to_string(step + 1) + " (line " +
                                                     std::to_string(mistake.fileLine) + "): the task accepts " + what +
-                                                    " (" + *accepted + "); make \"wait\" stricter"};
+                                                    " (" + *accepted + "); make \"" +
+                                                    (lesson.steps[step].done ? "done" : "wait") + "\" stricter"};
     if (!finished) return base::Error{finished.error().code, "cannot play " + what + ": " + finished.error().text};
     return {};
 }

@@ -17,7 +17,7 @@ constexpr std::int64_t kRetryForMs = 60'000;
 }  // namespace
 
 base::Result<std::unique_ptr<ObservedCluster>> ObservedCluster::start(const Options& options) {
-    auto own = control::TemporaryCluster::create(options.cluster, options.nodeProgram);
+    auto own = control::TemporaryCluster::create(options.cluster, options.nodeProgram, options.rewindable);
     if (!own) return own.error();
     std::unique_ptr<ObservedCluster> out(new ObservedCluster(std::move(*own)));
     ObservedCluster& self = *out;

@@ -28,6 +28,7 @@ public:
         control::PaceSpec pace;
         std::string recording, title;  // the file and its title; empty to record nothing
         double speed = 1;              // of the cluster clock, if the cluster has one
+        bool rewindable = false;
     };
     static base::Result<std::unique_ptr<ObservedCluster>> start(const Options& options);
     ~ObservedCluster() { (void)end(); }

@@ -119,6 +119,16 @@ std::int64_t inTouch(const ClusterState& state, const NodeState& node) {
     });
 }
 
+std::int64_t cutLinks(const ClusterState& state) {
+    std::int64_t count = 0;
+    for (const NodeState* a : members(state))
+        for (const NodeState* b : members(state))
+            if (a->id < b->id && runs(*a) && runs(*b) &&
+                (observe::faultsOf(state, a->id, b->id).cut || observe::faultsOf(state, b->id, a->id).cut))
+                ++count;
+    return count;
+}
+
 // A majority has voted in the newest term, and the nodes that have not voted cannot give anyone a majority.
 Value votesAreSplit(const ClusterState& state, Arguments) {
     std::map<observe::NodeId, std::size_t> votes;
@@ -176,7 +186,14 @@ constexpr std::array kRoleFacts{
              return found == nullptr ? std::string() : found->name;
          },
          ofAnyNode({Facet::role})},
-    Fact{"newest", 0, 0, "newest", "the member that joined most recently", newestMember, kNoFacet},
+    Fact{"newest", 0, 0, "newest", "the last member in name order, which is the one that was added last", newestMember,
+         kNoFacet},
+    Fact{"member_id", 1, 1, "member_id(NODE)", "the node's member ID in decimal, which changes when its data is wiped",
+         [](S s, A a) -> Value {
+             const NodeState* node = member(s, a[0]);
+             return node == nullptr ? std::string() : std::to_string(node->id);
+         },
+         kNoFacet},
     Fact{"calm", 0, 0, "calm",
          "true if all running nodes follow the same leader and have applied that leader's entire log",
          [](S s, A) -> Value { return std::int64_t{isCalm(s)}; },
@@ -210,6 +227,8 @@ constexpr std::array kRoleFacts{
              return most;
          },
          kNoFacet},
+    Fact{"cut_links", 0, 0, "cut_links", "number of pairs of running nodes whose link is cut",
+         [](S s, A) -> Value { return cutLinks(s); }, kNoFacet},
     Fact{"roles", 1, 1, "roles('candidate')", "number of running nodes with this role", rolesHeld,
          ofEveryNode({Facet::role})},
     Fact{"role", 1, 1, "role(NODE)", "the node's role: 'follower', 'pre-candidate', 'candidate', 'leader' or 'learner'",

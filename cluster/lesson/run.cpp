@@ -67,13 +67,32 @@ void Run::startStep() {
         openQuestion();
         enter(Phase::question);
     } else if (!current().task.empty()) {
-        setText(current().task, false);
-        dismissClients();
-        m_taskFromNs = m_now.realNs;
-        enter(Phase::task);
+        openTask();
     } else {
         startCommands();
     }
+}
+
+void Run::openTask() {
+    setText(current().task, false);
+    m_action = filled(current().action);
+    // Only the ring has a menu on each node. The step's own view returns when the task is done.
+    if (current().done && current().view.tab.empty() && current().view.workspace.empty()) {
+        m_viewChoice = {std::string(observe::kViewNames.front()), m_viewChoice.node, {}, {}, {}, {}};
+        m_view.picture = m_viewChoice.view;
+        m_view.entry = 0;
+    }
+    dismissClients();
+    m_taskFromNs = m_now.realNs;
+    enter(Phase::task);
+}
+
+void Run::finishTask() {
+    if (!current().done) return showCaption();
+    m_solving = false;
+    m_freshness.invalidate();
+    startView();
+    startCommands();
 }
 
 // Saves all of the step's names, or none if one has no value yet, such as the leader during an election.
@@ -97,7 +116,11 @@ void Run::reveal() {
 }
 
 void Run::revealAnyway() {
-    if (m_phase == Phase::question) startCommands();
+    if (m_phase != Phase::question) return;
+    if (current().done)
+        openTask();
+    else
+        startCommands();
 }
 
 void Run::startCommands() {
@@ -109,7 +132,7 @@ void Run::startCommands() {
         if (m_stopsAtAnnouncements && !m_fastForward && !isSheet(m_lesson) && !step.commands.empty())
             m_readUntilNs = kUntilSkipped;
     }
-    if (!step.commands.empty()) dismissClients();
+    if (!step.commands.empty() && !step.done) dismissClients();
     m_queue.assign(step.commands.begin(), step.commands.end());
     enter(hasCommands() ? Phase::executing : Phase::waiting);
 }
@@ -128,13 +151,14 @@ void Run::showSolution() {
 void Run::checkWait() {
     if (m_now.realNs < m_readUntilNs || m_running || !m_dismissed.empty() || !isFresh()) return;
     const Step& step = current();
-    if (!step.wait || holds(*step.wait)) return showCaption();
+    const std::optional<Expression>& wanted = m_phase == Phase::task ? step.goal() : step.wait;
+    if (!wanted || holds(*wanted)) return m_phase == Phase::task ? finishTask() : showCaption();
     if (!timedOut()) return;
-    const std::string condition = "\"" + step.wait->text() + "\"";
+    const std::string condition = "\"" + wanted->text() + "\"";
     const std::string within = " within " + std::to_string(step.withinMs) + " ms";
     if (m_phase == Phase::waiting) {
         failWithOtherwise(
-            conditionNotMet(condition + " did not become true" + within + ": " + describeValues(*step.wait)));
+            conditionNotMet(condition + " did not become true" + within + ": " + describeValues(*wanted)));
     } else if (solutionFinished()) {
         m_solving = false;  // after retry(), the student can continue or ask for the solution again
         failWithOtherwise(solutionDidNotWork("the solution did not satisfy " + condition + within));

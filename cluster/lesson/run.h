@@ -7,10 +7,10 @@
 //
 //   Phase      Lasts until                                  Next phase
 //   starting   each name in "remember" has a value          question, task or executing, depending on the step
-//   question   reveal()                                     executing
+//   question   reveal()                                     executing, or task if the step has "done"
 //   executing  "first" has been read, and "do" has run      waiting
 //   waiting    "wait" holds                                 caption
-//   task       "wait" holds, by the student's actions       caption
+//   task       its goal holds, by the student's actions     caption, or executing if the step has "done"
 //              or after showSolution()
 //   caption    next(), or at once if there is no "say"      starting (the next step) or ended
 //   failed     retry()                                      the phase that failed
@@ -42,9 +42,10 @@ struct Answer {
     std::vector<LocalizedText> choices;
     // The class's votes for each choice, before and after the discussion. They are empty if nobody counted.
     std::vector<int> before, after;
-    std::optional<std::size_t> chosen;  // an index into `choices`
+    std::optional<std::size_t> chosen;  // an index into `choices`, or their number for `other`
     std::optional<std::size_t> actual;  // the correct choice, once it is known
     LocalizedText explanation{};        // the step's caption, from the same moment
+    std::string other{};                // a picked value that none of the choices has
     bool right() const { return chosen && chosen == actual; }
 };
 
@@ -65,7 +66,8 @@ public:
     void finishCommand(const CommandResult& result);
 
     // The student's input. Each call is ignored outside the phase that it belongs to.
-    void answer(std::size_t choice);  // can be changed until the reveal
+    void answer(std::size_t choice);      // can be changed until the reveal
+    void pick(const std::string& value);  // see pick.h; an empty value takes the answer back
     void setVotes(std::size_t choice, bool afterDiscussion, int votes);
     void reveal();        // only if a choice has been made
     void revealAnyway();  // even without a choice
@@ -90,8 +92,12 @@ public:
     // True if the text is an announcement (Step::first), from this step or from an earlier one without a caption.
     bool isAnnouncing() const { return m_announcing && m_phase != Phase::failed; }
     const std::vector<LocalizedText>& choices() const { return m_choices; }  // of this step's question
-    std::optional<LocalizedText> hint() const;                               // the latest one that is due
-    const View& view() const { return m_view; }                              // with placeholders filled in
+    std::string pickedValue() const;                          // of the answer to this step's question; may be empty
+    const LocalizedText& action() const { return m_action; }  // of a directed task
+    // A directed task allows only its own action. `action` is null for a client's request.
+    bool allows(const control::Action* action) const;
+    std::optional<LocalizedText> hint() const;   // the latest one that is due
+    const View& view() const { return m_view; }  // with placeholders filled in
     // The view, node and options in effect, with placeholders filled in. It has the pending request in every phase.
     const observe::ViewChoice& viewChoice() const { return m_viewChoice; }
     const std::vector<Answer>& answers() const { return m_answers; }
@@ -111,6 +117,8 @@ private:
     void enter(Phase phase);
     void startStep();
     bool remember();
+    void openTask();
+    void finishTask();
     void startCommands();
     void checkWait();
     void showCaption();
@@ -160,9 +168,10 @@ private:
     std::vector<std::string> m_dismissed;    // clients that leave before the next command
     std::vector<observe::Target> m_targets;  // for the coming caption
 
-    LocalizedText m_text, m_failureMessage;
+    LocalizedText m_text, m_action, m_failureMessage;
     bool m_announcing = false;
     std::vector<LocalizedText> m_choices;
+    std::vector<std::string> m_values;  // of the choices
     View m_view;
     observe::ViewChoice m_viewChoice;
     std::vector<Answer> m_answers;

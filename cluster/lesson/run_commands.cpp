@@ -2,8 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file holds the part of Run that hands out a step's commands one at a time.
+#include "cluster/lesson/directed_task.h"
 #include "cluster/lesson/run.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace raftarium::lesson {
@@ -18,7 +20,21 @@ std::optional<Command> Run::takeCommand() {
         popCommand();
     }
     if (hasCommands()) m_running = resolve(m_queue.front());
+    if (m_running && m_phase == Phase::task && current().isDirected() && isDoneAlready(*m_running, m_state)) {
+        m_running.reset();
+        popCommand();
+    }
     return m_running;
+}
+
+bool Run::allows(const control::Action* action) const {
+    if (m_phase != Phase::task || !current().isDirected()) return true;
+    return std::ranges::any_of(current().solution, [&](const Command& command) {
+        std::vector<Value> values;
+        for (const Placeholder& one : command.placeholders) values.push_back(one.expression.of(m_state, m_names));
+        const auto resolved = command.resolved(values);
+        return resolved && contributesTo(*resolved, action, m_state);
+    });
 }
 
 bool Run::passWaitUntil(const Command& command) {

@@ -83,7 +83,8 @@ bool Run::prepareTargets() {
     bool hasFacts = false;
     for (const observe::Target& target : current().targets) {
         targets.push_back({target.kind, fillIn(target.node, m_state, m_names), fillIn(target.name, m_state, m_names)});
-        if (target.kind == observe::TargetKind::checks && m_checker != nullptr) targets.back().facts = checkResults(*m_checker);
+        if (target.kind == observe::TargetKind::checks && m_checker != nullptr)
+            targets.back().facts = checkResults(*m_checker);
         hasFacts |= observe::syntaxOf(target.kind).hasFacts;
     }
     if (hasFacts)
@@ -121,13 +122,32 @@ base::Status Run::checkExpectedChoices() const {
 }
 
 void Run::openQuestion() {
-    for (const Choice& choice : current().choices) m_choices.push_back(filled(choice.text));
+    m_values.clear();
+    for (const Choice& choice : current().choices) {
+        m_choices.push_back(filled(choice.text));
+        m_values.push_back(fillIn(choice.value, m_state, m_names));
+    }
     setText(current().ask, false);
     m_answers.push_back({m_step, m_text, m_choices, {}, {}, std::nullopt, std::nullopt});
 }
 
 void Run::answer(std::size_t choice) {
-    if (m_phase == Phase::question && choice < m_choices.size()) m_answers.back().chosen = choice;
+    if (m_phase != Phase::question || choice >= m_choices.size()) return;
+    m_answers.back().chosen = choice;
+    m_answers.back().other.clear();
+}
+
+void Run::pick(const std::string& value) {
+    if (m_phase != Phase::question || current().pick == Pick::none) return;
+    const auto choice = static_cast<std::size_t>(std::ranges::find(m_values, value) - m_values.begin());
+    m_answers.back().chosen = value.empty() ? std::nullopt : std::optional(choice);
+    m_answers.back().other = choice == m_values.size() ? value : std::string();
+}
+
+std::string Run::pickedValue() const {
+    const Answer* const given = currentAnswer();
+    if (given == nullptr || !given->chosen) return {};
+    return *given->chosen < m_values.size() ? m_values[*given->chosen] : given->other;
 }
 
 void Run::setVotes(std::size_t choice, bool afterDiscussion, int votes) {

@@ -13,6 +13,7 @@ namespace {
 // The inspector's tabs; tests/gui holds them against gui/app/startup/options.h.
 constexpr std::array<std::string_view, 11> kTabs{"node",    "log",     "keys",     "watches", "leases", "wal",
                                                  "storage", "members", "security", "console", "rules"};
+constexpr std::array<std::string_view, 2> kWorkspaces{"keys", "wal"};
 constexpr std::array<std::string_view, 2> kDiscs{"value", "term"};
 // "accent" comes last, so it is the first option found only if it is the only one.
 constexpr std::array<const char*, 4> kViewOptionKeys{"layers", "keys", "pending", "accent"};
@@ -66,7 +67,7 @@ void StepReader::readViewChoice(const YAML::Node& show, Step& step) {
     const auto* option = std::ranges::find_if(
         kViewOptionKeys, [&show](const char* key) { return static_cast<bool>(YamlReader::field(show, key)); });
     const bool hasOptions = option != kViewOptionKeys.end();
-    const bool isPlainTask = !step.task.empty() && step.view.tab.empty() && !hasOptions;
+    const bool isPlainTask = !step.task.empty() && !step.done && step.view.tab.empty() && !hasOptions;
     m_viewChoice.pendingRequest.clear();
     if (!step.view.picture.empty() || isPlainTask) {
         m_viewChoice = {};
@@ -88,11 +89,14 @@ void StepReader::readViewChoice(const YAML::Node& show, Step& step) {
 void StepReader::readShow(const YAML::Node& show, Step& step) {
     if (!show || !m_yaml.isMap(show, "show",
                                {"picture", "tab", "select", "entry", "pause", "disc", "timers", "layers", "accent",
-                                "keys", "pending"}))
+                                "keys", "pending", "workspace"}))
         return readViewChoice(YAML::Node(YAML::NodeType::Map), step);
     View& view = step.view;
     view.picture = oneOf(show, "picture", observe::kViewNames);
     view.tab = oneOf(show, "tab", kTabs);
+    view.workspace = oneOf(show, "workspace", kWorkspaces);
+    if (!view.tab.empty() && !view.workspace.empty())
+        m_yaml.note(show["workspace"], "a step cannot show both a tab and a workspace");
     view.disc = oneOf(show, "disc", kDiscs);
     if (const YAML::Node select = show["select"]) {
         view.select = textWithPlaceholders(select);

@@ -19,7 +19,8 @@ namespace raftarium::lesson {
 class StepReader {
 public:
     // The maximum widths of texts, in columns. A Han character takes two.
-    static constexpr std::size_t kTitle = 60, kCaption = 170, kQuestion = 130, kChoice = 100, kProse = 600;
+    static constexpr std::size_t kTitle = 60, kCaption = 170, kQuestion = 130, kChoice = 100, kAction = 44,
+                                 kProse = 600;
 
     explicit StepReader(YamlReader& yaml) : m_yaml(yaml) {}
 
@@ -47,6 +48,8 @@ private:
     void declareName(const YAML::Node& where, const std::string& name);
     void checkNames(const YAML::Node& where, const Expression& expression);
     void readQuestion(const YAML::Node& node, Step& step);
+    Choice readChoice(const YAML::Node& item, Pick pick);
+    void readAction(const YAML::Node& node, Step& step);
     void readTask(const YAML::Node& node, Step& step);
     std::string oneOf(const YAML::Node& node, std::span<const std::string_view> words);
     // text_reader.cpp

@@ -159,7 +159,8 @@ T.ApplicationWindow {
     ClusterPage {
         id: page
         anchors.fill: parent
-        visible: workspaces.stageShown
+        visible: workspaces.stageShown || workspaces.inLesson
+        stageCovered: !workspaces.stageShown
         session: window.session
         opener: window.opener
         second: window.second
@@ -185,13 +186,19 @@ T.ApplicationWindow {
     }
     Workspaces {
         id: workspaces
+
+        // In a lesson, a workspace replaces only the stage, so the caption and the step buttons stay.
+        readonly property bool inLesson: window.mode.lessonWorkspace.length > 0
+
         anchors.fill: parent
-        anchors.topMargin: header.height + copyBanner.height
+        anchors.topMargin: header.height + copyBanner.height + (inLesson ? page.pictures.y : 0)
+        anchors.bottomMargin: inLesson ? window.height - page.timeline.y : 0
         anchors.leftMargin: sidebar.visible ? sidebar.x + sidebar.reservedWidth : 1.5 * Theme.gap
         anchors.rightMargin: 1.5 * Theme.gap
         session: window.session
         opener: window.opener
-        locked: window.mode.titled || window.bare
+        locked: (window.mode.titled && !inLesson) || window.bare
+        requested: window.mode.lessonWorkspace
         dataVerdict: header.dataVerdict
         onOpenRequested: openHost.show(OpenDialog.File)
     }
@@ -259,6 +266,10 @@ T.ApplicationWindow {
     Connections {
         target: window.session.branches
         function onCompareRequested() { workspaces.show("cluster") }
+    }
+    Connections {
+        target: window.lessons
+        function onPuzzleRequested(name: string) { window.openExercise(name) }
     }
     KeySheet { id: sheet }
     AboutDialog { id: about }

@@ -26,9 +26,6 @@ chapters:
   - holds: lessons
     title: {en: "More lessons", zh_CN: "更多课程"}
     summary: {en: "Lessons outside the numbered chapters", zh_CN: "不属于以上各章的课程"}
-  - holds: puzzles
-    title: {en: "Puzzles", zh_CN: "谜题"}
-    summary: {en: "Reach a goal on a real cluster, one move at a time", zh_CN: "在真实集群上，一步一步达成目标"}
   - holds: schedules
     title: {en: "Break Raft", zh_CN: "破坏 Raft"}
     summary: {en: "Disable one rule and step through what happens", zh_CN: "关掉一条规则，一步步看会发生什么"}
@@ -40,7 +37,7 @@ lessons:
   - name: opener
     part: 1
     summary: {en: "Three servers, one value, one crash", zh_CN: "三台服务器，一个值，一次宕机"}
-    keywords: {en: "introduction, opener, demo, overview, getting started", zh_CN: "入门, 开场, 演示, 简介"}
+    keywords: {en: "introduction, opener, demo, overview, getting started, Raft, basics", zh_CN: "入门, 开场, 演示, 简介, 基础, 概览"}
     thumbnail: >-
       ring 92 L2 F2 F2; icon client 24 28 9; arrow 37 28 70 28; text 28 50 12 x=5; send append 1 2; send append 1 3
   - name: why-agree
@@ -49,34 +46,30 @@ lessons:
     thumbnail: >-
       node X 24 45 11; line 46 18 46 72; node F2 68 31 10; node X 68 59 10; link 2 3; line 90 18 90 72;
       node F2 124 29 10; node F2 109 59 10; node X 139 59 10; link 4 5; link 4 6; link 5 6
-  - name: one-minute
-    summary: {en: "Elect a leader, write a value, survive a crash", zh_CN: "选出领导者，写入一个值，扛过宕机"}
-    keywords: {en: "Raft, heartbeat, basics, overview", zh_CN: "心跳, 基础, 概览"}
-    thumbnail: "ring 80 L1 F1 F1; send heartbeat 1 2; send heartbeat 1 3; cells 112 27 11"
   - name: election
     summary: {en: "Whose timer runs out first?", zh_CN: "谁的计时器先到期？"}
-    keywords: {en: "election, leader election, election timeout, RequestVote, term, vote, timer", zh_CN: "选举, 领导者选举, 选主, 随机超时, 任期, 投票"}
+    keywords: {en: "election, leader election, election timeout, RequestVote, term, vote, timer, heartbeat, pre-vote, no-op", zh_CN: "选举, 领导者选举, 选主, 随机超时, 任期, 投票, 心跳, 预投票, 空条目"}
     thumbnail: "ring 80 C2 F1 F1; timer 2 70; timer 3 35; send vote 1 2; send vote 1 3"
   - name: split-vote
-    summary: {en: "Two candidates, two votes each", zh_CN: "两个候选人，各得两票"}
+    summary: {en: "Two timers run out together", zh_CN: "两个计时器同时到期"}
     keywords: {en: "split vote, tie, election", zh_CN: "选票瓜分, 平票, 分票, 选举"}
     thumbnail: >-
       node C3 42 24 11; node C3 118 24 11; node F3 42 70 10; node F3 118 70 10; send grant 3 1; send grant 4 2;
-      text 80 46 18 2:2
+      text 80 46 18 ?
   - name: replication
     summary: {en: "When does a write count as written?", zh_CN: "一次写入何时才算完成？"}
     keywords: {en: "replication, log replication, commit, AppendEntries, commit index, apply", zh_CN: "日志复制, 复制, 提交, 追加, 应用"}
     thumbnail: "logs L2:112b F2:112b F2:112.; icon append 140 46 8"
   - name: follower-returns
-    summary: {en: "The leader sends only what is missing", zh_CN: "领导者只补发缺少的条目"}
-    keywords: {en: "catch up, next index, match index, lagging follower, restart", zh_CN: "追赶, 落后, 补发, 重启"}
+    summary: {en: "What does the leader send it?", zh_CN: "领导者会发给它什么？"}
+    keywords: {en: "catch up, next index, match index, lagging follower, restart, failure modes, SIGKILL, SIGSTOP, crash, hang, failure detector", zh_CN: "追赶, 落后, 补发, 重启, 故障类型, 宕机, 假死, 断网, 故障检测"}
     thumbnail: "logs L3:13333 F3:13333 X:13..."
   - name: leader-dies
     summary: {en: "Which node can take over?", zh_CN: "哪个节点可以接任？"}
-    keywords: {en: "failover, leader failure, election restriction, election, crash", zh_CN: "故障转移, 领导者宕机, 选举限制, 选举, 切主"}
+    keywords: {en: "failover, leader failure, election restriction, election, crash, rejected append, probe", zh_CN: "故障转移, 领导者宕机, 选举限制, 选举, 切主, 拒绝追加, 回退"}
     thumbnail: "ring 80 X C3 F2; send vote 2 3"
   - name: transfer
-    summary: {en: "Hand over leadership before maintenance", zh_CN: "停机维护之前，先交出领导权"}
+    summary: {en: "How does a leader hand over?", zh_CN: "领导者怎样交班？"}
     keywords: {en: "leadership transfer, move-leader, TimeoutNow, maintenance", zh_CN: "领导权移交, 转移, 维护, 切主"}
     thumbnail: "node F2 34 52 15; node L3 124 52 15; arrow 54 52 99 52; icon timeout 76 32 9"
   - name: partition
@@ -90,13 +83,9 @@ lessons:
     keywords: {en: "linearizable, ReadIndex, stale read, serializable, consistency, linearizability", zh_CN: "线性一致, 陈旧读, 串行读, 一致性, 脏读"}
     thumbnail: >-
       node L2 36 38 13; node L3 124 38 13; wall 80 6 80 84; box 36 73 40 2 x=1; box 124 73 40 3 x=2; icon read 62 22 8
-  - name: old-term
-    summary: {en: "An entry vanishes from two disks", zh_CN: "一个条目从两块磁盘上消失"}
-    keywords: {en: "log conflict, uncommitted, truncate, no-op, overwrite", zh_CN: "日志冲突, 未提交, 截断, 空条目, 覆盖"}
-    thumbnail: "logs L3:1133 F3:11BB F3:1133"
   - name: figure-8
     summary: {en: "The hardest case in the Raft paper", zh_CN: "Raft 论文里最难的一种情形"}
-    keywords: {en: "Figure 8, commit rule, previous term, paper", zh_CN: "图 8, 提交规则, 旧任期, 论文"}
+    keywords: {en: "Figure 8, commit rule, previous term, paper, log conflict, uncommitted, truncate, no-op, overwrite", zh_CN: "图 8, 提交规则, 旧任期, 论文, 日志冲突, 未提交, 截断, 空条目, 覆盖"}
     thumbnail: "logs X:1bd F4:1b. F4:1b. F4:1.. L5:1c."
   - name: guarantees
     summary: {en: "Five properties that always hold", zh_CN: "始终成立的五条性质"}
@@ -117,46 +106,42 @@ lessons:
       icon disk 34 30 17; text 100 30 20 WAL; box 30 67 32 2 x=1; box 65 67 32 2 x=2; box 100 67 32 b x=5;
       box 133 67 28 .
   - name: slow-disk
-    summary: {en: "A quorum without the leader’s own disk", zh_CN: "不靠领导者的磁盘，也能凑齐多数派"}
+    summary: {en: "Which writes can still commit?", zh_CN: "哪些写入还能提交？"}
     keywords: {en: "slow disk, fsync, latency, performance, I/O", zh_CN: "慢磁盘, 落盘, 延迟, 性能, 磁盘卡住"}
     thumbnail: "ring 62 L2 F2 F2; icon disk 116 28 14; icon clock 135 41 10"
   - name: snapshot
-    summary: {en: "When the log no longer goes back far enough", zh_CN: "需要的日志已被丢弃，怎么办？"}
+    summary: {en: "How does it catch up?", zh_CN: "它怎样追上？"}
     keywords: {en: "snapshot, InstallSnapshot, log compaction, snapshot-count", zh_CN: "快照, 日志压缩, 安装快照"}
     thumbnail: "node L2 30 36 13; node F2 130 36 13; arrow 52 36 112 36; icon snapshot 80 36 12; cells 44 73 ---22"
   - name: learner
-    summary: {en: "Join as a learner, then get a vote", zh_CN: "先以学习者身份加入，再获得投票权"}
-    keywords: {en: "learner, membership, scale, reconfiguration, ConfChange", zh_CN: "学习者, 成员变更, 扩容, 缩容"}
+    summary: {en: "Grow and shrink a running cluster", zh_CN: "给运行中的集群扩容和缩容"}
+    keywords: {en: "learner, membership, scale, reconfiguration, ConfChange, membership change, joint consensus", zh_CN: "学习者, 成员变更, 扩容, 缩容, 联合共识, 配置变更"}
     thumbnail: "ring 58 L2 F2 F2; node N2 132 30 12; send append 1 4; text 132 60 20 +1"
-  - name: one-at-a-time
-    summary: {en: "Why not add two members at once?", zh_CN: "为什么不一次添加两个成员？"}
-    keywords: {en: "membership change, joint consensus, reconfiguration, ConfChange", zh_CN: "成员变更, 联合共识, 配置变更"}
-    thumbnail: "ring 54 L3 F3 F3; node N3 132 27 11; node N0 132 65 11; link 1 4; text 113 47 12 +2"
   - name: by-hand
     summary: {en: "What each of etcd’s startup flags means", zh_CN: "etcd 的各个启动参数是什么意思"}
     keywords: {en: "bootstrap, initial-cluster, flags, deploy, install, configuration", zh_CN: "启动参数, 搭建, 部署, 安装, 配置"}
     thumbnail: "text 80 24 12 --initial-cluster; node F1 40 60 12; node F1 80 60 12; node X 120 60 12; link 1 2"
   - name: revisions
-    summary: {en: "Every change gets a revision number", zh_CN: "每次变更都有一个修订版本号"}
-    keywords: {en: "MVCC, revision, history, version, tombstone, mod_revision, multi-version", zh_CN: "多版本并发控制, 修订版本, 多版本, 历史, 墓碑"}
+    summary: {en: "What does a revision count?", zh_CN: "修订版本数的是什么？"}
+    keywords: {en: "MVCC, revision, history, version, tombstone, mod_revision, multi-version, get -w=json", zh_CN: "多版本并发控制, 修订版本, 多版本, 历史, 墓碑, JSON"}
     thumbnail: >-
       text 16 26 13 x; line 28 26 148 26; box 44 26 20 2 1; box 92 26 20 2 5; icon tombstone 140 26 9;
       text 16 52 13 y; line 28 52 148 52; box 68 52 20 3 7; box 116 52 20 3 8; text 44 76 10 2; text 68 76 10 3;
       text 92 76 10 4; text 116 76 10 5; text 140 76 10 6
   - name: compaction
-    summary: {en: "Remove old revisions, then reclaim the space", zh_CN: "先删掉旧版本，再收回空间"}
+    summary: {en: "Where does the space go?", zh_CN: "空间到哪里去了？"}
     keywords: {en: "compaction, defrag, defragmentation, MVCC, database size, disk space", zh_CN: "压缩, 碎片整理, 多版本, 磁盘空间"}
     thumbnail: "cells 26 22 2..2.22; arrow 80 36 80 55; cells 53 68 2222"
   - name: watch
     summary: {en: "What if a client can’t keep up?", zh_CN: "客户端跟不上时会怎样？"}
-    keywords: {en: "watch, watcher, synced, unsynced, victim, subscribe, notification", zh_CN: "监听, 订阅, 事件, 通知"}
+    keywords: {en: "watch, watcher, synced, unsynced, victim, subscribe, notification, interval tree", zh_CN: "监听, 订阅, 事件, 通知, 区间树"}
     thumbnail: >-
       line 30 45 128 18; line 30 45 128 45; line 30 45 128 72; node F2 30 45 15; icon watcher 130 18 10;
       icon watcher 130 45 10; icon victim 130 72 10; icon event 100 26 6; icon event 92 45 6; icon event 62 54 6;
       icon event 76 58 6
   - name: transactions
-    summary: {en: "Compare first, then write", zh_CN: "先比较，再写入"}
-    keywords: {en: "transaction, txn, compare-and-swap, CAS, atomic, optimistic locking", zh_CN: "事务, 比较并交换, 原子, 乐观锁"}
+    summary: {en: "Two clients, one key, one timeout", zh_CN: "两个客户端，一个键，一次超时"}
+    keywords: {en: "transaction, txn, compare-and-swap, CAS, atomic, optimistic locking, retry, idempotent, duplicate, exactly once, timeout", zh_CN: "事务, 比较并交换, 原子, 乐观锁, 重试, 幂等, 重复写入, 超时"}
     thumbnail: >-
       box 80 21 76 b if x=1; arrow 68 33 48 55; arrow 92 33 112 55; icon grant 42 68 10; icon reject 118 68 10
   - name: leases
@@ -165,31 +150,25 @@ lessons:
     thumbnail: >-
       line 62 45 104 26; line 62 45 104 64; icon lease 44 45 25; text 44 45 13 TTL; box 122 26 38 3 a;
       box 122 64 38 3 b
-  - name: repeated-write
-    summary: {en: "No response: is it safe to try again?", zh_CN: "没收到应答，重试安全吗？"}
-    keywords: {en: "retry, idempotent, duplicate, exactly once, timeout", zh_CN: "重试, 幂等, 重复写入, 超时"}
-    thumbnail: >-
-      icon client 24 45 12; arrow 42 34 106 34; arrow 42 56 106 56; text 74 22 12 +1; text 74 69 12 +1;
-      node L2 130 48 14
   - name: find-a-key
-    summary: {en: "From the in-memory index to the database file", zh_CN: "从内存索引到数据库文件"}
+    summary: {en: "What happens inside a read?", zh_CN: "一次读取的内部是怎样的？"}
     keywords: {en: "key index, B-tree, MVCC, treeIndex, backend, bbolt, boltdb", zh_CN: "键索引, B 树, 多版本, 后端存储"}
     thumbnail: >-
       line 80 16 50 42; line 80 16 110 42; box 80 16 24 c m; box 50 42 24 c a; box 110 42 24 3 x; arrow 110 52 110 64;
       cells 38 75 22223
   - name: quota
-    summary: {en: "The store is full: recover in four steps", zh_CN: "存储满了：四步恢复"}
+    summary: {en: "The store is full. What now?", zh_CN: "存储满了，怎么办？"}
     keywords: {en: "quota, NOSPACE, alarm, database space exceeded, disk full", zh_CN: "配额, 告警, 空间不足, 存储已满"}
     thumbnail: "icon alarm 34 31 13; text 98 31 16 NOSPACE; bar 80 64 122 100"
   - name: disaster
-    summary: {en: "Save a snapshot, then restore from it", zh_CN: "保存快照，再用它恢复"}
-    keywords: {en: "backup, restore, disaster recovery, snapshot", zh_CN: "备份, 恢复, 灾难恢复, 容灾, 快照"}
+    summary: {en: "Three disasters, three recoveries", zh_CN: "三场灾难，三种恢复办法"}
+    keywords: {en: "backup, restore, disaster recovery, snapshot, force-new-cluster, quorum loss", zh_CN: "备份, 恢复, 灾难恢复, 容灾, 快照, 强制新建集群, 失去多数派"}
     thumbnail: >-
       node X 22 28 10; node X 22 62 10; icon snapshot 66 45 15; arrow 86 45 108 45; node L1 132 32 10;
       node F1 132 68 10; link 3 4
   - name: https
     summary: {en: "Encrypt connections and verify clients", zh_CN: "加密连接，并验证客户端"}
-    keywords: {en: "TLS, HTTPS, SSL, certificate, mTLS, encryption, security, CA", zh_CN: "证书, 加密, 双向认证, 安全"}
+    keywords: {en: "TLS, HTTPS, SSL, certificate, mTLS, encryption, security, CA, peer TLS", zh_CN: "证书, 加密, 双向认证, 安全, 成员间通信"}
     thumbnail: "line 34 48 112 48; icon client 24 48 11; icon lock 74 44 21; node L2 130 48 14"
   - name: users
     summary: {en: "Who can read and write which keys?", zh_CN: "谁可以读写哪些键？"}
@@ -201,10 +180,6 @@ lessons:
     thumbnail: >-
       icon disk 32 38 17; icon disk 80 38 17; icon disk 128 38 17; text 32 71 12 0110; text 80 71 12 0110;
       text 128 71 12 0100; icon alarm 143 22 9
-  - name: last-survivor
-    summary: {en: "Recover from a lost quorum without a backup", zh_CN: "没有备份，怎样从失去多数派中恢复"}
-    keywords: {en: "force-new-cluster, quorum loss, disaster recovery", zh_CN: "强制新建集群, 失去多数派, 灾难恢复"}
-    thumbnail: "ring 80 F4 X X X X"
   - name: two-leaders
     summary: {en: "What if a node could vote twice?", zh_CN: "如果节点可以投两次票呢？"}
     keywords: {en: "split brain, two leaders, double vote, election safety", zh_CN: "脑裂, 双主, 重复投票, 选举安全性"}
@@ -223,10 +198,6 @@ lessons:
     thumbnail: >-
       icon client 20 48 9; arrow 56 48 33 48; node L1 76 48 13; icon clock 46 24 10; wall 108 6 108 84;
       node L3 135 32 9; node F3 135 68 9; link 2 3
-  - name: three-deaths
-    summary: {en: "Killed, frozen or isolated: spot the difference", zh_CN: "杀死、冻结、断网：区别在哪里？"}
-    keywords: {en: "failure modes, SIGKILL, SIGSTOP, crash, hang, failure detector", zh_CN: "故障类型, 宕机, 假死, 断网, 故障检测"}
-    thumbnail: "node X 28 45 16; node P2 74 45 16; wall 103 14 103 76; node F2 132 45 16"
 
 # A schedule's summary and thumbnail show the setup, never the ending.
 schedules:
@@ -311,9 +282,9 @@ exercises:
     thumbnail: "logs L2:-2222 X:22...; icon snapshot 146 16 8"
   - name: unsynced-write
     minutes: 15
-    summary: {en: "Cut the power at just the right moment", zh_CN: "在恰当的时刻断电"}
-    keywords: {en: "fsync, power failure, WAL", zh_CN: "落盘, 断电, 预写日志"}
-    thumbnail: "cells 22 45 22b.; icon power 124 45 24"
+    summary: {en: "Keep a write off every disk, and lose it", zh_CN: "让一次写入没能落盘，然后丢掉它"}
+    keywords: {en: "fsync, uncommitted, WAL", zh_CN: "落盘, 未提交, 预写日志"}
+    thumbnail: "cells 22 45 22b.; icon disk 124 45 22"
   - name: restore
     minutes: 15
     summary: {en: "Rebuild a cluster from a snapshot file", zh_CN: "用快照文件重建集群"}
@@ -325,6 +296,11 @@ exercises:
     keywords: {en: "revision, MVCC, history", zh_CN: "修订版本, 多版本, 历史"}
     thumbnail: >-
       line 16 58 146 58; box 32 58 22 2 1; box 64 58 22 b ?; box 96 58 22 2 3; box 128 58 22 2 4; text 80 26 14 --rev
+  - name: read-the-wal
+    minutes: 10
+    summary: {en: "Recover what compaction has removed", zh_CN: "找回已被压缩清除的内容"}
+    keywords: {en: "read a WAL, wal dump, compacted value", zh_CN: "阅读 WAL, 被压缩的值"}
+    thumbnail: "text 80 26 18 WAL; box 30 62 32 2 x=1; box 65 62 32 b ?; box 100 62 32 2 del; box 133 62 28 ."
   - name: quota-alarm
     minutes: 15
     summary: {en: "Make a full store accept writes again", zh_CN: "让写满的存储重新接受写入"}
@@ -345,66 +321,82 @@ exercises:
 
 puzzles:
   - name: pick-a-leader
+    part: 1
     summary: {en: "One click starts an election", zh_CN: "点一下，发起一次选举"}
     keywords: {en: "first election, timer", zh_CN: "第一次选举, 计时器"}
     thumbnail: "ring 80 X F1 C2; timer 3 100"
   - name: no-majority
+    part: 1
     summary: {en: "How many failures stop an election?", zh_CN: "几个节点故障，选举就不行了？"}
     keywords: {en: "failed election, crashes", zh_CN: "选举失败, 节点故障"}
     thumbnail: "ring 80 X X X C3 F3"
   - name: depose-from-afar
+    part: 1
     summary: {en: "An isolated node disturbs the leader", zh_CN: "被隔离的节点也能搅局"}
     keywords: {en: "disruptive node, stepping down", zh_CN: "捣乱的节点, 下台"}
     thumbnail: "node L2 36 30 13; node F2 36 64 13; link 1 2; wall 80 12 80 78; node C3 122 45 14"
   - name: two-crowns
+    part: 2
     summary: {en: "Which of them can commit?", zh_CN: "哪一个能提交？"}
     keywords: {en: "two leaders, stale leader", zh_CN: "两个领导者, 过期的领导者"}
     thumbnail: "node L2 36 45 14; wall 72 12 72 78; node L3 112 30 13; node F3 132 64 12; link 2 3"
   - name: old-value
+    part: 2
     summary: {en: "The write succeeded, but Bob misses it", zh_CN: "写入成功了，Bob 却没看到"}
     keywords: {en: "old value, outdated read", zh_CN: "旧值, 过时的读取"}
     thumbnail: "node L2 34 45 14; text 22 74 11 x=2; wall 72 12 72 78; node F2 104 45 14; text 92 74 11 x=1; icon client 140 45 9"
   - name: make-a-tie
+    part: 1
     summary: {en: "Deliver each vote request by hand", zh_CN: "亲手送达每个投票请求"}
     keywords: {en: "two candidates, deliver messages", zh_CN: "两个候选人, 送达消息"}
     thumbnail: "node C3 44 28 12; node C3 116 28 12; node F3 44 68 11; node F3 116 68 11; link 1 3; link 2 4"
   - name: on-two-disks
+    part: 2
     summary: {en: "Is a stored write a safe write?", zh_CN: "存下来的写入就安全了吗？"}
     keywords: {en: "overwritten entry, uncommitted write", zh_CN: "被覆盖的条目, 未提交的写入"}
     thumbnail: "logs L2:22b F2:22b F2:22."
   - name: error-but-written
+    part: 2
     summary: {en: "What does an error tell a client?", zh_CN: "错误到底告诉了客户端什么？"}
     keywords: {en: "client error, failed write", zh_CN: "客户端错误, 失败的写入"}
     thumbnail: "icon client 26 45 10; arrow 42 45 66 45; node X 84 45 13; cells 108 45 22"
   - name: shorter-log-wins
+    part: 2
     summary: {en: "Which log is more up to date?", zh_CN: "哪份日志比较新？"}
     keywords: {en: "longest log, last term", zh_CN: "最长的日志, 最后的任期"}
     thumbnail: "logs F2:2bb F3:23. F3:23."
   - name: follower-needs-snapshot
+    part: 3
     summary: {en: "When is the log not enough?", zh_CN: "什么时候光靠日志不够？"}
     keywords: {en: "trim the log, lagging follower", zh_CN: "裁剪日志, 落后的跟随者"}
     thumbnail: "logs L2:---2 F2:2...; icon snapshot 146 16 8"
   - name: missed-events
+    part: 5
     summary: {en: "Can a watcher lose a change?", zh_CN: "监听者会漏掉变更吗？"}
     keywords: {en: "canceled watch, missed change", zh_CN: "被取消的监听, 错过的变更"}
     thumbnail: "cells 22 45 --22; icon client 132 45 11"
   - name: late-write
+    part: 5
     summary: {en: "Does a lock protect your data?", zh_CN: "有锁，数据就安全吗？"}
     keywords: {en: "delayed request, former lock holder", zh_CN: "延迟的请求, 上一个持锁者"}
     thumbnail: "icon client 26 30 10; icon client 26 64 10; arrow 42 30 100 40; arrow 42 64 100 52; node L2 122 45 15"
   - name: lose-an-acknowledged-write
+    part: 2
     summary: {en: "Try your worst", zh_CN: "使出浑身解数试试"}
     keywords: {en: "lose a committed write", zh_CN: "丢掉已提交的写入"}
     thumbnail: "logs L2:222 F2:222 F2:22."
   - name: votes-ignore-the-log
+    part: 7
     summary: {en: "One rule is off, and a write disappears", zh_CN: "关掉一条规则，写入就消失了"}
     keywords: {en: "disabled rule, outdated leader", zh_CN: "关掉的规则, 落后的领导者"}
     thumbnail: "logs X:222 F3:222 L3:22c"
   - name: vote-twice
+    part: 7
     summary: {en: "What must a node never forget?", zh_CN: "什么是节点绝不能忘的？"}
     keywords: {en: "forgotten vote, restart", zh_CN: "忘掉的投票, 重启"}
     thumbnail: "node L3 36 32 13; node L3 124 32 13; node F3 80 64 13; link 1 3; link 2 3"
   - name: on-three-disks
+    part: 2
     summary: {en: "Is a majority always enough?", zh_CN: "有了多数派就一定够吗？"}
     keywords: {en: "three disks, older term", zh_CN: "三块磁盘, 旧任期"}
     thumbnail: "logs L4:2bd F4:2b. X:2c."

@@ -1,4 +1,4 @@
-title: {en: "Lose an unsynced write", zh_CN: "丢掉一次未落盘的写入"}
+title: {en: "Get an unsynced write overwritten", zh_CN: "让一次未落盘的写入被覆盖"}
 task:
   en: "Write x = 1 so that it reaches a node’s log but is not fsynced to any disk. Then make the write disappear for good, without deleting any node’s data."
   zh_CN: "写入 x = 1，让它进入某个节点的日志，但在任何节点上都没有落盘。再让这次写入永久丢失，但不能删除任何节点的数据。"

@@ -75,11 +75,12 @@
   lesson: learner
 - id: membership
   name: {en: "membership change", zh_CN: "成员变更"}
+  also: ["ConfChange"]
   says:
     en: "Adding, promoting or removing a member. Each change is itself a log entry. etcd changes one member at a time, so the old and new majorities always have a voter in common."
     zh_CN: "增加、提升或移除成员本身就是日志中的一个条目。etcd 每次只变更一个成员，因此任意两个多数派仍有共同的投票成员。"
   see: [joint, learner, entry]
-  lesson: one-at-a-time
+  lesson: learner
 - id: joint
   name: {en: "joint consensus", zh_CN: "联合共识"}
   also: ["joint configuration", "联合配置"]
@@ -87,7 +88,7 @@
     en: "A way to change several members at once. During the transition, every decision needs a majority of both the old and the new voters. Raft supports it, but etcd doesn’t use it, because it changes one member at a time."
     zh_CN: "一次变更多个成员的方法：过渡期间，每个决定都要旧成员的多数派和新成员的多数派同时同意。Raft 有这种方法；etcd 每次只变更一个成员，所以不用它。"
   see: [membership, quorum]
-  lesson: one-at-a-time
+  lesson: learner
 
 # --- elections ---
 - id: leader
@@ -96,7 +97,7 @@
     en: "The node that handles all writes and decides their order. Each term has at most one leader."
     zh_CN: "接受所有写入并排定顺序的节点。一个任期最多有一个。"
   see: [follower, term, heartbeat, transfer]
-  lesson: one-minute
+  lesson: election
 - id: follower
   name: {en: "follower", zh_CN: "跟随者"}
   also: ["followers"]
@@ -104,7 +105,7 @@
     en: "A node that receives entries from the leader and appends them to its own log. If it doesn’t hear from the leader for too long, it starts an election."
     zh_CN: "它把领导者发来的条目写进自己的日志，然后等待。太久没有消息，它就发起选举。"
   see: [leader, election-timeout]
-  lesson: one-minute
+  lesson: election
 - id: candidate
   name: {en: "candidate", zh_CN: "候选人"}
   also: ["candidates", "pre-candidate", "预候选人"]
@@ -152,7 +153,7 @@
     en: "A message that the leader sends regularly to show that it is still alive. Heartbeats carry no entries; new entries are sent immediately in separate messages."
     zh_CN: "领导者定期发出的消息，表示它还在。它不带条目；条目会立即用单独的消息发出。"
   see: [leader, election-timeout]
-  lesson: one-minute
+  lesson: election
 - id: election-timeout
   name: {en: "election timeout", zh_CN: "选举超时"}
   also: ["time to election", "距选举", "选举倒计时"]
@@ -231,7 +232,7 @@
     en: "The ordered list of all changes. The leader appends entries to its own log and replicates them to the followers’ logs."
     zh_CN: "按顺序排列的所有变更。领导者追加到自己的日志，其他节点的日志随之变得相同。"
   see: [entry, log-index, commit]
-  lesson: one-minute
+  lesson: replication
 - id: entry
   name: {en: "entry", zh_CN: "条目"}
   also: ["entries", "missing", "缺失"]
@@ -247,7 +248,7 @@
     en: "The entry that a new leader appends at the start of its term, shown as noop in the log. Once it is committed, so are all the entries before it."
     zh_CN: "新领导者的任期从一个空条目开始，日志里显示为 noop。它一提交，前面的所有条目也就提交了。"
   see: [entry, commit, leader]
-  lesson: old-term
+  lesson: figure-8
 - id: log-index
   name: {en: "index", zh_CN: "索引"}
   also: ["indexes"]
@@ -329,13 +330,13 @@
     en: "A follower’s entry conflicts with the leader’s if they have the same index but different terms. The follower discards that entry and all later ones, none of which were committed."
     zh_CN: "同一个索引上，跟随者的条目和领导者的条目任期不同。跟随者的这个条目和后面的都会被截掉；它们都没有提交过。"
   see: [append, commit, entry]
-  lesson: old-term
+  lesson: figure-8
 - id: held
   name: {en: "held message", zh_CN: "暂扣的消息"}
   also: ["held", "holding messages", "被扣下", "扣下消息", "扣下的消息", "暂扣"]
   says:
     en: "A message that waits at its sender until you deliver or drop it by hand. A real network can also delay messages indefinitely, and Raft must still behave correctly."
-    zh_CN: "这样的消息留在发送方，等人手动送达或丢弃。真实的网络也可能把消息延迟这么久，Raft 仍必须正确。"
+    zh_CN: "这样的消息留在发送方，等人手动送达或丢弃。真实的网络也可能把消息延迟这么久，Raft 在这种情况下也必须保证正确。"
   see: [lost]
   lesson: replication
 - id: lost
@@ -517,8 +518,8 @@
   name: {en: "revision", zh_CN: "修订版本"}
   also: ["revisions"]
   says:
-    en: "A store-wide counter that increases by one with every change. The same change has the same revision on every node."
-    zh_CN: "整个存储的全局计数器（revision），每次变更加 1。同一次变更的修订版本在所有节点上都相同。"
+    en: "A store-wide counter that increases by one for each request or transaction that changes something. The same change has the same revision on every node."
+    zh_CN: "整个存储的全局计数器（revision），每个确实改变了内容的请求或事务让它加 1。同一次变更的修订版本在所有节点上都相同。"
   see: [sub-revision, version, log-index]
   lesson: revisions
 - id: sub-revision
@@ -553,20 +554,28 @@
     zh_CN: "删除在存储中留下的标记，有自己的修订版本。在压缩之前，这个键较早的版本仍能读到。"
   see: [generation, compaction]
   lesson: revisions
+- id: bbolt
+  name: {en: "bbolt", zh_CN: "bbolt"}
+  also: ["boltdb"]
+  says:
+    en: "The embedded database that holds etcd’s store: a B+ tree in a single file, with one row for each revision. Raftarium’s nodes use LMDB instead, and exchange snapshots in bbolt’s format."
+    zh_CN: "etcd 用来保存存储的嵌入式数据库（原名 boltdb）：单个文件里的一棵 B+ 树，每个修订版本一行。Raftarium 的节点改用 LMDB，交换快照时仍用 bbolt 的格式。"
+  see: [key-index, revision]
+  lesson: find-a-key
 - id: key-index
   name: {en: "key index", zh_CN: "键索引"}
   says:
-    en: "An in-memory tree that maps each key to its revisions (treeIndex in etcd). A node rebuilds it from the database file at startup."
-    zh_CN: "内存中的一棵树，记录每个键有哪些修订版本（etcd 中叫 treeIndex）。节点启动时根据数据库文件重建它。"
+    en: "An in-memory B-tree that maps each key to its revisions (treeIndex in etcd). A node rebuilds it from the database file at startup."
+    zh_CN: "内存中的一棵 B 树，记录每个键有哪些修订版本（etcd 中叫 treeIndex）。节点启动时根据数据库文件重建它。"
   see: [key, revision, generation]
   lesson: find-a-key
 - id: compaction
   name: {en: "compaction", zh_CN: "压缩"}
   also: ["compact", "compacted", "compacted to", "已压缩", "压缩到"]
   says:
-    en: "Removing the old versions of keys up to a given revision. Each key keeps the version that was current at that revision, and keys that were already deleted disappear completely. Compaction doesn’t shrink the file."
-    zh_CN: "到某个修订版本为止，把旧版本删掉：每个键只留下当时有效的那个版本；当时已经删除的键则完全消失。文件不会因此变小。"
-  see: [defragmentation, revision, free-pages]
+    en: "Removing the old versions of keys up to a given revision. Each key keeps the version that was current at that revision, and keys that were already deleted disappear completely. Compaction doesn’t shrink the file. Log compaction is different: it discards log entries after a snapshot."
+    zh_CN: "到某个修订版本为止，把旧版本删掉：每个键只留下当时有效的那个版本；当时已经删除的键则完全消失。文件不会因此变小。日志压缩是另一回事：做完快照之后丢弃旧的日志条目。"
+  see: [defragmentation, revision, free-pages, snapshot]
   lesson: compaction
 - id: free-pages
   name: {en: "free pages", zh_CN: "空闲页"}
@@ -664,6 +673,13 @@
     zh_CN: "监听一个键范围的 watcher：包含起始键，不包含结束键。前缀也是范围：job/ 就是 [job/, job0)，因为 / 的下一个字符是 0。"
   see: [watcher, event]
   lesson: watch
+- id: interval-tree
+  name: {en: "interval tree", zh_CN: "区间树"}
+  says:
+    en: "A search tree of ranges that quickly finds all the ranges containing a given key. etcd keeps its range watchers in one, so a write doesn’t have to check every watcher."
+    zh_CN: "存放区间的搜索树，能很快找出包含某个键的所有区间。etcd 用它存放范围 watcher，这样每次写入就不必逐个检查所有 watcher。"
+  see: [range-watcher, watcher]
+  lesson: watch
 - id: event
   name: {en: "event", zh_CN: "事件"}
   also: ["events"]
@@ -733,7 +749,7 @@
   also: ["TLS"]
   says:
     en: "A connection in which traffic is encrypted and the client verifies the node’s identity. TLS is the protocol that provides both."
-    zh_CN: "客户端与节点之间加密通信，客户端还会检查应答的是谁。这两件事都由 TLS 完成。"
+    zh_CN: "客户端与节点之间加密通信，客户端还会验证节点的身份。这两件事都由 TLS 完成。"
   see: [certificate]
   lesson: https
 - id: certificate
@@ -791,4 +807,4 @@
     en: "A member of a remote cluster that does not respond to this computer. It may be down, or it may be healthy behind a firewall or a tunnel."
     zh_CN: "远程集群里不应答这台电脑的成员。它可能宕机了，也可能一切正常，只是隔着防火墙或隧道。"
   see: [partition]
-  lesson: three-deaths
+  lesson: follower-returns

@@ -24,18 +24,24 @@ steps:
       en: "If others reach the member at a different address, set it with --advertise-client-urls and --initial-advertise-peer-urls."
       zh_CN: "如果别人要通过另一个地址访问它，就用 --advertise-client-urls 和 --initial-advertise-peer-urls 指定。"
     point: ["at n1 flags advertise-client-urls initial-advertise-peer-urls"]
-  - ask: {en: "n1 starts on its own with --initial-cluster n1=…,n2=…,n3=…. Does it become the leader?", zh_CN: "n1 带着 --initial-cluster n1=…,n2=…,n3=… 独自启动。它会当选吗？"}
+  - ask: {en: "n1 starts with --initial-cluster n1=…,n2=…,n3=…. How many more members must start before there can be a leader?", zh_CN: "n1 带着 --initial-cluster n1=…,n2=…,n3=… 启动。还要再启动几个成员，才可能有领导者？"}
+    pick: number
     choices:
-      - {en: "Yes, the first member creates the cluster.", zh_CN: "会，第一个成员负责建立集群。", right: "leader == n1"}
-      - {en: "No, it needs a vote from one more member.", zh_CN: "不会，它还需要另一个成员的一票。", right: "leader == ''", expected: true}
-      - {en: "No, it needs votes from both other members.", zh_CN: "不会，它需要另外两个成员都投票。", position: 2}
-    do: ["start --node n1"]
+      - {value: "0", right: "majority - running == 0"}
+      - {value: "1", right: "majority - running == 1", expected: true}
+      - {value: "2", right: "majority - running == 2"}
+    task:
+      en: "Start the first member: click n1 and choose “Start”."
+      zh_CN: "启动第一个成员：点击 n1，选择“启动”。"
+    next: {en: "Start n1", zh_CN: "启动 n1"}
+    solution: ["start --node n1"]
+    done: "process(n1) == 'running'"
     wait: "role(n1) == 'pre-candidate' and last(n1) == 3"
     say:
-      en: "n1 has recorded all three members in its log. It is requesting votes, but no one responds."
-      zh_CN: "n1 把三个成员写进了日志。它请求投票，却没有谁应答。"
-    point: ["tally", "at n1 entry add n3"]
+      en: "n1 has recorded all three members in its log, so it needs two votes. So far, it has only its own."
+      zh_CN: "n1 把三个成员写进了日志，所以它需要两票，而现在只有自己的一票。"
     show: {picture: logs}
+    point: ["tally", "at n1 entry add n3"]
   - task:
       en: "Get the cluster to elect a leader."
       zh_CN: "让集群有一个领导者。"
@@ -63,13 +69,19 @@ steps:
       - {en: "Just the writes made after it joined", zh_CN: "仅有它加入之后的写入", right: "logs_with('put x = 1') < members"}
       - {en: "The writes from before and after it joined", zh_CN: "它加入之前和之后的写入", right: "logs_with('put x = 1') == members", expected: true}
       - {en: "The writes that we copy from a backup", zh_CN: "我们从备份复制过去的写入"}
-    do: ["add"]
+    task:
+      en: "In the “Members” tab, click “Add a voter”. That runs etcdctl member add, and starts the new node."
+      zh_CN: "在“成员”标签页里点击“添加投票成员”。它会执行 etcdctl member add，并启动新节点。"
+    next: {en: "Add a voter", zh_CN: "添加投票成员"}
+    solution: ["add"]
+    done: "members > 3"
     wait: "voters > 3 and running == members and calm"
     within: 60s
     say:
       en: "The new member uses --initial-cluster-state existing, so it joins the cluster and gets its log from the leader."
       zh_CN: "新成员用的是 --initial-cluster-state existing：它不建立集群，日志从领导者那里来。"
     header: [leader]
+    show: {tab: members}
     point: ["at {newest} flags initial-cluster-state", "node {newest}"]
 review:
   - ask: {en: "You change --initial-cluster and restart a member that already has data. What happens?", zh_CN: "改了 --initial-cluster，再重启一个已有数据的成员。会有什么变化？"}

@@ -2,23 +2,27 @@ place: 5.2
 number: 16
 title: {en: "Compaction and defragmentation", zh_CN: "压缩与碎片整理"}
 about:
-  en: "Old versions fill up the disk. Compaction removes them, but it takes a separate step, defragmentation, to release the space."
-  zh_CN: "旧版本会占满磁盘。压缩（compaction）负责删掉旧版本，碎片整理才把空间还给磁盘：这是两回事。"
+  en: "Old versions fill up the disk. How do you get rid of them, and when does the file shrink?"
+  zh_CN: "旧版本会占满磁盘。怎样清除它们？文件什么时候才会变小？"
 minutes: 10
 cluster: {nodes: 1}
 steps:
   - wait: "calm"
     show: {picture: "store", layers: ["chart"], select: "n1"}
   - first: {en: "A client writes x three times and y twice.", zh_CN: "一个客户端把 x 写了三次，把 y 写了两次。"}
-    do: ["put x a", "put y 1", "put x b", "put y 2", "put x c"]
+    do: ["put x a", "put y 1", "put x b", "put y 2", "put x c", "stall compaction n1"]
     wait: "calm and revision == 6"
     say:
       en: "The store has only two keys, but its database file, the backend, holds five rows. Every write adds another."
       zh_CN: "存储里只有两个键，数据库文件（后端）里却有五行。每写一次，就多一行。"
     show: {layers: ["chart", "backend"], accent: "backend"}
     point: ["layer backend"]
-  - first: {en: "A client requests a compaction at revision 5.", zh_CN: "一个客户端请求压缩到修订版本（revision）5。"}
-    do: ["stall compaction n1", "at n1 compact 5"]
+  - task:
+      en: "Discard the history before revision 5. Type in the Console: etcdctl compaction 5"
+      zh_CN: "清除修订版本 5 之前的历史。在控制台输入：etcdctl compaction 5"
+    type: "etcdctl compaction 5"
+    solution: ["at n1 compact 5"]
+    done: "compacted(n1) == 5"
     wait: "compacted(n1) == 5 and purged(n1) < 5"
     say:
       en: "A compaction first sets a boundary, here at revision 5. We’ve stalled it at that point, so all five rows are still on disk."
@@ -27,14 +31,24 @@ steps:
     term: {en: "compaction", zh_CN: "压缩"}
     show: {layers: ["chart", "compaction", "backend"], accent: "compaction"}
     point: ["layer compaction", "layer backend"]
-  - first: {en: "A client tries to read x at revision 2.", zh_CN: "一个客户端试着在修订版本 2 读取 x。"}
-    do: [{refused: "at n1 get x --revision 2 as never"}]
+  - task:
+      en: "x = a is still on disk. Can you read it? Type in the Console: etcdctl get x --rev=2"
+      zh_CN: "x = a 还在磁盘上。还能读到它吗？在控制台输入：etcdctl get x --rev=2"
+    type: "etcdctl get x --rev=2"
+    solution: [{refused: "at n1 get x --revision 2 as never"}]
+    done: "read_revision(n1, 'x') == 2"
     say:
       en: "The read fails, even though x = a hasn’t been removed yet. Revisions before the boundary count as compacted right away."
       zh_CN: "x = a 还没有清除，读取却失败了。边界一旦划定，在它之前的修订版本就算已压缩。"
     show: {layers: ["chart", "read"], accent: "read"}
     point: ["layer read"]
-  - first: {en: "We let the compaction continue.", zh_CN: "我们让压缩继续进行。"}
+  - ask: {en: "We let the compaction at revision 5 finish. How many of the five rows will be left?", zh_CN: "让压缩到修订版本 5 的操作继续完成。五行里会剩下几行？"}
+    pick: number
+    choices:
+      - {value: "1"}
+      - {value: "2"}
+      - {value: "3", right: "purged(n1) == 5", expected: true}
+      - {value: "4"}
     do: ["unstall n1"]
     wait: "purged(n1) == 5"
     say:
@@ -77,8 +91,8 @@ steps:
     point: ["layer size", "client Alice"]
   - remember: {mark: "revision"}
     task:
-      en: "In the “Storage” tab, compact up to the current revision, then release the free space to the file system."
-      zh_CN: "在“空间”标签页中，先压缩到当前的修订版本，再把空闲的空间还给文件系统。"
+      en: "Make the file less than half as large, without deleting any key. The “Storage” tab has what you need."
+      zh_CN: "不删除任何键，让文件缩小到一半以下。需要的操作都在“空间”标签页里。"
     hints:
       - {en: "Only a defragmentation after the compaction shrinks the file. Click n1 under “Defragment one node at a time”.", zh_CN: "压缩之后再整理碎片，文件才会缩小。请点击“逐个节点整理碎片”下面的 n1。", when: "purged(n1) >= mark"}
       - {en: "Start with “Compact…”, which removes the old versions.", zh_CN: "先选择“压缩…”，清除旧版本。"}
@@ -101,7 +115,6 @@ review:
       - {en: "Yes, if it is older than the boundary.", zh_CN: "会，如果它早于压缩的边界。"}
       - {en: "Yes, if no one has read it recently.", zh_CN: "会，如果最近没有人读过它。"}
     say: {en: "Compaction keeps every version that is still visible at the compaction revision or later.", zh_CN: "压缩只清除旧版本，在压缩点及之后仍能读到的值都会保留。"}
-    replay: 2
   - ask: {en: "Does defragmenting one node defragment them all?", zh_CN: "整理一次碎片，是不是所有节点都整理好了？"}
     choices:
       - {en: "Yes, it is replicated through the log.", zh_CN: "是，它会通过日志复制过去。"}

@@ -1,8 +1,8 @@
 place: 6.5
 title: {en: "A corrupted replica", zh_CN: "损坏的副本"}
 about:
-  en: "One bit flips in one node’s store, and Raft doesn’t notice. So how is the corruption detected?"
-  zh_CN: "一个节点的存储里有一个比特变了。Raft 发现不了，那怎样才能发现？"
+  en: "One bit flips in one node’s store. Who notices, and how do you repair it?"
+  zh_CN: "一个节点的存储里有一个比特变了。谁会发现？怎样修复？"
 minutes: 6
 looks: cells
 cluster: {nodes: 3, corrupt-check-time: 3s}
@@ -26,21 +26,27 @@ steps:
       zh_CN: "{bad} 的存储损坏了，日志还是原样。"
     point: ["at {bad} stored price", "at {bad} entry put price = 200"]
     show: {picture: ring}
-  - ask: {en: "{bad} restarts, and a client reads the price from it. What does the client get?", zh_CN: "{bad} 重新启动，一个客户端向它读 price。会得到什么？"}
+  - ask: {en: "{bad} restarts, and a client reads the price from each node. Which node returns a wrong price?", zh_CN: "{bad} 重新启动，一个客户端分别向各节点读 price。哪个节点会返回错误的价格？"}
+    pick: node
     choices:
-      - {en: "200, because the leader repairs the value.", zh_CN: "200，因为领导者会修好这个值。", right: "seen == '200'"}
-      - {en: "A wrong price, because nothing checks it.", zh_CN: "错误的价格，因为没有谁检查它。", right: "seen != '200'", expected: true}
-      - {en: "200, because the nodes vote on each read.", zh_CN: "200，因为每次读取都要表决。", position: 2}
-    do: ["start --node {bad}", {until: "running == 3 and calm"}, "at {bad} get price as seen"]
+      - {value: "{bad}", right: "seen != '200'", expected: true}
+      - {value: "{good}"}
+      - {en: "None, because the leader repairs it", zh_CN: "哪个都不会，领导者会修好它"}
+    task:
+      en: "Bring it back: click {bad} and choose “Start”."
+      zh_CN: "让它回来：点击 {bad}，选择“启动”。"
+    next: {en: "Start {bad}", zh_CN: "启动 {bad}"}
+    solution: ["start --node {bad}"]
+    done: "process(bad) == 'running'"
+    do: [{until: "running == 3 and calm"}, "at {bad} get price as seen"]
     say:
-      en: "{bad} returns {seen}. Raft only compares log indexes and terms. It never looks inside the store."
-      zh_CN: "{bad} 的应答是 {seen}。Raft 只比较日志的索引和任期，从不查看存储。"
-    header: [term]
+      en: "{bad} returns {seen}, although its log says 200. Raft keeps the logs the same, but never looks inside the store."
+      zh_CN: "{bad} 的应答是 {seen}，而它的日志里写的是 200。Raft 只保证日志一致，从不查看存储。"
     point: ["client Alice", "at {bad} entry put price = 200"]
   - wait: "alarms > 0"
     say:
-      en: "The leader has raised the CORRUPT alarm. Here it compares the stores’ hashes every 3 s; in etcd, this check is off by default."
-      zh_CN: "领导者发出了 CORRUPT 告警：在这里，它每 3 秒比较一次各个存储的哈希（etcd 默认不比较）。"
+      en: "The leader compares the stores’ hashes, and has raised the CORRUPT alarm. We turned that check on; in etcd, it is off by default."
+      zh_CN: "领导者比较了各个存储的哈希，发出了 CORRUPT 告警。这项检查是我们打开的，etcd 默认不做。"
     header: [leader]
     term: {en: "alarm", zh_CN: "告警"}
     point: ["alarms", "at {leader} stored price", "at {bad} stored price"]
@@ -54,32 +60,27 @@ steps:
       en: "The write is rejected. An operator has to decide which replica is correct."
       zh_CN: "写入被拒绝了。哪个副本是对的，要由人来判断。"
     point: ["client Alice", "alarms"]
-  - first: {en: "We remove {bad} and add it back with no data. Then we disarm the alarm.", zh_CN: "移除 {bad}，让它不带数据重新加入。然后解除告警。"}
-    do: ["wipe {bad}", {until: "running == 3 and calm"}, "disarm", {until: "alarms == 0"}, "at {leader} put open yes --client Bob", "at {bad} get price as mended"]
+  - remember: {before: "member_id(bad)"}
+    task:
+      en: "Repair the cluster: it should accept writes again, and {bad} should have the right price."
+      zh_CN: "修复集群：让它重新接受写入，并且让 {bad} 的价格恢复正确。"
+    hints:
+      - {when: "member_id(bad) != before and alarms > 0", en: "{bad} is whole again, but the alarm stays until someone clears it. In the “Storage” tab, click “Disarm”.", zh_CN: "{bad} 已经修好，但告警要有人解除才会消失。请在“空间”标签页里点击“解除”。"}
+      - {en: "Disarming isn’t enough, because the next check finds the same damage.", zh_CN: "光解除告警不够，下一次检查还会发现同样的损坏。"}
+      - {en: "{bad} can get all its data from the leader again. In its menu, choose “More” → “Wipe data…”.", zh_CN: "{bad} 可以从领导者那里重新取得全部数据。在它的菜单里选择“更多”→“清空数据…”。"}
+    solution: ["wipe {bad}", {until: "running == 3 and calm"}, "disarm"]
+    mistakes:
+      - ["disarm"]
+      - ["restart {bad}", "disarm"]
+    done: "member_id(bad) != before and running == 3 and calm and alarms == 0"
+    do: ["at {leader} put open yes --client Bob", "at {bad} get price --client Alice as mended"]
     wait: "alarms == 0 and calm and mended == '200'"
     within: 60s
     say:
-      en: "{bad} has rebuilt its store from the leader’s log and now returns {mended}. Writes are accepted again."
-      zh_CN: "{bad} 用领导者的日志重建了存储，应答是 {mended}。写入恢复了。"
+      en: "{bad} rejoined without data, rebuilt its store from the leader’s log, and now returns {mended}. Writes are accepted again."
+      zh_CN: "{bad} 不带数据重新加入，用领导者的日志重建了存储，应答是 {mended}。写入也恢复了。"
+    show: {picture: ring, tab: storage}
     point: ["client Alice", "client Bob"]
-  - remember: {mark: "revision"}
-    task:
-      en: "Write a key in the “Keys” tab to check that the cluster is working again."
-      zh_CN: "在“键”标签页里写一个键，看看集群是否恢复了服务。"
-    hints:
-      - {en: "Two of the three nodes must be up and able to reach each other.", zh_CN: "三个里要有两个在运行，并且能互相联系。", when: "in_touch < majority"}
-      - {when: "revision > mark", en: "That was a delete. Choose “New key…” to write a key.", zh_CN: "刚才是删除。请选择“新建键…”写入一个键。"}
-      - {en: "Choose “New key…”, enter a key and a value, and save it.", zh_CN: "选择“新建键…”，输入键和值，然后保存。"}
-    solution: ["put price 250"]
-    mistakes:
-      - ["at {leader} get price as seen"]
-      - ["del open"]
-    wait: "last_put(leader, '*') > mark and alarms == 0"
-    say:
-      en: "The write succeeded, and no alarm is active."
-      zh_CN: "写入成功了，现在也没有任何告警。"
-    show: {tab: "keys"}
-    point: ["alarms", "entry put"]
 review:
   - ask: {en: "How do you find the node whose data differs?", zh_CN: "怎样找出不一致的节点？"}
     choices:

@@ -2,9 +2,9 @@ place: 6.2
 number: 22
 title: {en: "Backup and disaster recovery", zh_CN: "备份与灾难恢复"}
 about:
-  en: "Someone deletes keys by mistake, and then the nodes are lost for good. Each disaster needs a different kind of recovery."
-  zh_CN: "误删的键，以及永久失去的节点：两种灾难，两种不同的恢复办法。"
-minutes: 8
+  en: "Keys are deleted by mistake, then the quorum is lost, and finally every node. What can each kind of recovery bring back?"
+  zh_CN: "先是误删了键，然后失去多数派，最后所有节点都没了。各种恢复办法分别能找回什么？"
+minutes: 12
 looks: cells
 cluster: {nodes: 3}
 steps:
@@ -19,82 +19,122 @@ steps:
     term: {en: "snapshot", zh_CN: "快照"}
     point: ["file course.db"]
   - remember: {good: "revision"}
-    ask: {en: "Someone deletes every key under course/. Do the other nodes still return them?", zh_CN: "有人删除了 course/ 下的所有键。在其他节点上还读得到吗？"}
+    ask: {en: "Someone deletes every key under course/. On how many of the three nodes does a read still find them?", zh_CN: "有人删除了 course/ 下的所有键。三个节点里，还有几个能读到它们？"}
+    pick: number
     choices:
-      - {en: "Yes, each replica keeps its own copy.", zh_CN: "读得到，每个副本都留着一份。", right: "there == 'H-104'"}
-      - {en: "No, the delete was replicated too.", zh_CN: "读不到，删除也被复制了。", right: "there == ''", expected: true}
-      - {en: "Yes, until they take their next snapshot.", zh_CN: "读得到，直到下一次快照为止。"}
-    do: ["delete-keys 'course/*'", "at {follower} get course/room as there"]
+      - {value: "0", right: "there == ''", expected: true}
+      - {value: "1"}
+      - {value: "2"}
+    task:
+      en: "Make that mistake. Type in the Console: etcdctl del course/ --prefix"
+      zh_CN: "犯一次这个错误。在控制台输入：etcdctl del course/ --prefix"
+    type: "etcdctl del course/ --prefix"
+    solution: ["delete-keys 'course/*'"]
+    done: "leader != '' and deleted(leader, 'course/room') > 0 and deleted(leader, 'course/students') > 0"
+    do: ["at {follower} get course/room as there"]
     wait: "calm"
-    show: {select: "{follower}"}
     say:
       en: "Replicas protect against hardware failure, not human error. For that you need a backup, or the keys’ old versions."
       zh_CN: "副本防得了机器损坏，防不了人犯错。误删要靠备份或旧版本来挽回。"
     term: {en: "backup", zh_CN: "备份"}
+    show: {select: "{follower}"}
     point: ["key course/room deleted", "key course/students deleted"]
-  - first: {en: "We restore the keys to their values at revision {good}. Then a client adds course/exam.", zh_CN: "把这些键恢复到修订版本（revision）{good} 时的样子。随后，客户端写入 course/exam。"}
-    do: ["put-back --revision {good} 'course/*'", "put course/exam May", "at {follower} get course/room as again"]
-    wait: "again == 'H-104'"
-    say:
-      en: "The old versions were still in the store, so course/room is back to {again}."
-      zh_CN: "旧版本还留着：course/room 又是 {again} 了。"
-    point: ["key course/room = H-104"]
-  - remember: {a: "follower(1)", b: "follower(2)", boss: "leader"}
-    ask: {en: "A fire destroys {a} and {b}. Can {boss} carry on alone?", zh_CN: "{a} 和 {b} 被烧毁了。{boss} 可以独自继续工作吗？"}
-    choices:
-      - {en: "Yes, it has a full copy of the data.", zh_CN: "可以，它仍然有全部的数据。", right: "roles('leader') == 1"}
-      - {en: "No, it is only one node out of three.", zh_CN: "不可以，三个里只剩一个不够多数派。", right: "roles('leader') == 0", expected: true}
-      - {en: "No, it holds just a third of the keys.", zh_CN: "不可以，它只存了三分之一的键。", position: 2}
-    do: ["kill {a}", "kill {b}", {refused: "remove {a}"}]
-    wait: "stopped == 2 and roles('leader') == 0"
-    hold: timers
-    show: {picture: "ring", select: "{boss}"}
-    say:
-      en: "{boss} can’t even remove the failed members, because that needs a quorum too."
-      zh_CN: "{boss} 连移除宕机的成员都做不到：移除也要多数派同意。"
-    point: ["action remove {a}", "members"]
-  - first: {en: "A client sends {boss} a serializable read.", zh_CN: "一个客户端向 {boss} 发出可串行化读。"}
-    do: ["at {boss} get course/students --serializable as left_over"]
-    wait: "left_over == '40'"
-    say:
-      en: "The read returns {left_over} students. {boss} was the last leader, so it has every acknowledged write; another node might not."
-      zh_CN: "仍然可以读到：{left_over} 名学生。{boss} 是最后一任领导者，应答过的写入都在；换成别的节点就未必了。"
-    header: [leader]
-    point: ["client Alice"]
-  - first:
-      en: "The fire reaches {boss} too. We run etcdutl snapshot restore (etcdctl before 3.5) for each of three new members."
-      zh_CN: "{boss} 也被烧毁了。我们为三个新成员各执行一次 etcdutl snapshot restore（3.5 之前用 etcdctl）。"
-    do:
-      - "kill {boss}"
-      - "wipe '*'"
-      - "restore course.db"
-      - "start"
-      - {until: "running == 3 and calm"}
-      - "at {leader} get course/room --client Alice as room"
-      - "at {leader} get course/exam --client Bob as exam"
-    wait: "calm and room == 'H-104' and exam == ''"
-    say:
-      en: "The new cluster has course/room, but course/exam is missing. Every write made after the snapshot is lost."
-      zh_CN: "新集群里有 course/room，却没有 course/exam。快照之后的写入全都丢失了。"
-    term: {en: "new cluster", zh_CN: "新集群"}
-    point: ["client Bob", "client Alice", "file course.db"]
-    show: {picture: store, layers: [chart], select: "{leader}"}
   - task:
-      en: "Only the clients can replace what was lost. Write course/exam = May again in the “Keys” tab."
-      zh_CN: "丢失的数据只能靠客户端补回。请在“键”标签页中重新写入 course/exam = May。"
+      en: "This is the Keys workspace. Bring both keys back, with the values that they had."
+      zh_CN: "这是键工作区。把这两个键找回来，值要和原来一样。"
     hints:
-      - {when: "exists(leader, 'course/exam') and value(leader, 'course/exam') != 'May'", en: "course/exam exists, but its value must be exactly May. Select the key and choose “Edit”.", zh_CN: "course/exam 已经存在，但它的值必须正好是 May。请选中这个键，选择“编辑”。"}
-      - {en: "Choose “New key…”, and enter course/exam and May.", zh_CN: "选择“新建键…”，输入 course/exam 和 May。"}
-    solution: ["put course/exam May"]
+      - {en: "The store still has the old versions. Set “As of revision” to {good}, select a key, and click “Restore”.", zh_CN: "存储里还留着旧版本。把“截至修订版本”设为 {good}，选中一个键，再点击“恢复”。"}
+    solution: ["put-back --revision {good} 'course/*'"]
     mistakes:
-      - ["put course/room May"]
-      - ["put course/exam June"]
-    wait: "calm and value(leader, 'course/exam') == 'May'"
+      - ["put course/room H-104"]
+      - ["put course/room 1", "put course/students 1"]
+    done: "leader != '' and value(leader, 'course/room') == 'H-104' and value(leader, 'course/students') == '40'"
+    wait: "calm"
+    show: {workspace: keys}
+  - say:
+      en: "The old versions were still in the store, because it hadn’t been compacted. Restoring them was just another write."
+      zh_CN: "存储还没有压缩过，所以旧版本都还在。恢复它们不过是又一次写入。"
+    point: ["key course/room = H-104"]
+  - remember: {boss: "leader", other: "follower(1)", one: "follower(2)"}
+    task:
+      en: "Now the next disaster. First shut down a follower: click {one} and choose “More” → “Stop (SIGTERM)”."
+      zh_CN: "再看下一场灾难。先关掉一个跟随者：点击 {one}，选择“更多”→“停止（SIGTERM）”。"
+    next: {en: "Stop {one}", zh_CN: "停止 {one}"}
+    solution: ["stop {one}"]
+    done: "process(one) == 'stopped'"
+    do: ["at {boss} put course/exam May"]
+    wait: "calm and disks_with('put course/exam = May') == 2"
     say:
-      en: "course/exam is back. The more often you take a snapshot, the less there is to write again."
-      zh_CN: "course/exam 回来了。快照做得越勤，需要补写的就越少。"
-    show: {picture: "store", tab: "keys", layers: ["chart"], select: "{leader}"}
-    point: ["key course/exam = May"]
+      en: "While {one} is down, a client writes course/exam. It is committed on {boss} and {other}."
+      zh_CN: "{one} 宕机期间，一个客户端写入了 course/exam。它已在 {boss} 和 {other} 上提交。"
+    header: [commit]
+    show: {picture: ring}
+    point: ["entry put course/exam", "client Alice"]
+  - ask: {en: "A fire destroys {boss} and {other}. Then {one} comes back. Who becomes the leader?", zh_CN: "{boss} 和 {other} 被烧毁了。{one} 回来了。之后谁是领导者？"}
+    pick: node
+    choices:
+      - {value: "{one}", right: "leader == one"}
+      - {en: "Whichever node an operator names", zh_CN: "运维人员指定的节点"}
+      - {en: "No one", zh_CN: "没有人", right: "leader == ''", expected: true}
+    do: ["kill {other}", "kill {boss}", "start --node {one}"]
+    wait: "running == 1 and role(one) == 'pre-candidate'"
+    say:
+      en: "One node out of three can’t elect a leader or remove a member. Raft itself offers no way out."
+      zh_CN: "三个里只剩一个，选不出领导者，也移除不了成员。Raft 自己没有出路。"
+    header: [leader]
+    point: ["members", "node {one}"]
+  - ask: {en: "The cluster had three keys. We restart {one} with --force-new-cluster. How many will it have?", zh_CN: "集群原来有三个键。用 --force-new-cluster 启动 {one} 之后，它会有几个键？"}
+    pick: number
+    choices:
+      - {value: "0", right: "keys(one) == 0"}
+      - {value: "1", right: "keys(one) == 1"}
+      - {value: "2", right: "keys(one) == 2", expected: true}
+      - {value: "3", right: "keys(one) == 3"}
+    task:
+      en: "Make it a one-node cluster. Type in the Console: cluster force-new {one}"
+      zh_CN: "让它成为单节点集群。在控制台输入：cluster force-new {one}"
+    type: "cluster force-new {one}"
+    solution: ["force-new {one}"]
+    done: "process(one) == 'running' and voters == 1"
+    do: [{until: "leader == one and voters == 1"}, "at {one} get course/exam --client Bob as exam"]
+    wait: "leader == one and voters == 1 and exam == ''"
+    say:
+      en: "{one} never got course/exam, so that committed write is lost. Raft alone would never allow that, and a safety check turns red."
+      zh_CN: "{one} 从未收到 course/exam，所以这次已提交的写入丢了。Raft 本身绝不允许这样，于是安全检查变红了。"
+    point: ["client Bob", "checks"]
+  - remember: {top: "revision"}
+    ask: {en: "{one} fails too, at revision {top}. We restore the snapshot, which was saved at revision {good}. What will the revision be?", zh_CN: "{one} 也坏了，当时是修订版本 {top}。我们用修订版本 {good} 时保存的快照来恢复。之后修订版本是多少？"}
+    pick: number
+    choices:
+      - {value: "0", right: "revision == 0"}
+      - {value: "1", right: "revision == 1"}
+      - {value: "{good}", right: "revision == good", expected: true}
+      - {value: "{top}", right: "revision == top"}
+    first: {en: "We run etcdutl snapshot restore (etcdctl before 3.5), and start a new cluster.", zh_CN: "我们执行 etcdutl snapshot restore（3.5 之前用 etcdctl），再启动一个新集群。"}
+    do: ["kill {one}", "wipe '*'", "restore course.db", "start", {until: "running == 1 and calm"}, "at {leader} get course/room --client Alice as room"]
+    wait: "calm and room == 'H-104'"
+    say:
+      en: "The new cluster is back at revision {good}, as in the snapshot. Every later write is lost, and clients that remember a higher revision must start over."
+      zh_CN: "新集群回到了快照里的修订版本 {good}。之后的写入全都丢了，记着更高修订版本的客户端也得从头再来。"
+    term: {en: "new cluster", zh_CN: "新集群"}
+    show: {picture: store, layers: [chart], select: "{leader}"}
+    point: ["client Alice", "file course.db"]
+  - task:
+      en: "The data is on a single disk now. Get it onto a second one."
+      zh_CN: "数据现在只在一块磁盘上。让第二块磁盘也存下它。"
+    hints:
+      - {en: "{one} must be running. Click it and bring it back.", zh_CN: "{one} 必须在运行：点击它，让它回来。", when: "leader == ''"}
+      - {en: "In the “Members” tab, choose “Add a voter”.", zh_CN: "“成员”标签页里有“添加投票成员”。"}
+    solution: ["add"]
+    mistakes:
+      - ["put x 2"]
+      - ["restart {one}"]
+    wait: "running > 1 and members > 1 and calm"
+    say:
+      en: "The cluster is growing again, one member at a time. It needs three members before it can tolerate a failure."
+      zh_CN: "集群一次加一个成员，逐步恢复规模。要有三个成员，才经得起再失去一个。"
+    show: {picture: ring, tab: members}
+    point: ["members", "node {newest}"]
 review:
   - ask: {en: "You have five nodes and no backup. What are you not protected against?", zh_CN: "五个节点，没有备份。防不住什么？"}
     choices:
@@ -108,13 +148,14 @@ review:
       - {en: "So that clients have to log in once again.", zh_CN: "让客户端全部重新登录一次。"}
       - {en: "So that the revisions start again at 1.", zh_CN: "让修订版本从 1 重新开始。"}
     say: {en: "With the same token and peer URLs, the cluster ID stays the same, so an old member with a different log could rejoin.", zh_CN: "token 和 peer URL 都不变，集群 ID 就不变。这样旧成员就可能混进来，而它的日志和新集群的对不上。"}
-    replay: 7
-  - ask: {en: "What do you know about a backup that no one has ever tried restoring?", zh_CN: "一份从未试过恢复的备份，可靠性如何？"}
+  - ask: {en: "Two of five etcd nodes survive. Which should you start with --force-new-cluster?", zh_CN: "五个 etcd 节点里剩下两个。该用 --force-new-cluster 启动哪一个？"}
     choices:
-      - {en: "It is reliable if the file has a plausible size.", zh_CN: "只要文件大小正常就是可靠的。"}
-      - {en: "It is unproven until you have restored it.", zh_CN: "如果没有恢复过就无法确定。", right: true}
-      - {en: "It is reliable if saving reported no error.", zh_CN: "只要保存时没报错就是可靠的。", position: 2}
-    say: {en: "A backup is only useful if you can actually restore it.", zh_CN: "真能恢复出来，备份才有用。"}
+      - {en: "Both of them at the same time", zh_CN: "同时启动这两个节点"}
+      - {en: "The one with the higher saved commit index", zh_CN: "启动提交索引更高的那个", right: true}
+      - {en: "The one with the larger database file", zh_CN: "启动数据库文件更大的那个"}
+    say:
+      en: "etcd 3.5 discards the entries beyond the saved commit index, however long the log is. Using the flag on both would create two clusters."
+      zh_CN: "不管日志多长，etcd 3.5 都会丢弃已保存的提交索引之后的条目。两个节点都强制启动，就成了两个集群。"
 plan:
   - {minutes: 5, en: "Who here has a backup? Who has ever restored one?", zh_CN: "谁有备份？谁恢复过？"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}
@@ -123,3 +164,5 @@ plan:
 misconceptions:
   - wrong: {en: "With replication, you don’t need backups.", zh_CN: "有了复制就不需要备份。"}
     right: {en: "Replication copies mistakes just as faithfully as it copies data.", zh_CN: "复制会忠实地复制数据，也会忠实地复制错误。"}
+  - wrong: {en: "Every node has every committed write.", zh_CN: "每个节点都有全部已提交的写入。"}
+    right: {en: "Each committed write is on a majority of the nodes, but the survivor may not be one of them.", zh_CN: "每次写入只保证多数派有，幸存者未必在其中。"}

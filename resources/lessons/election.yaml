@@ -7,6 +7,7 @@ about:
 minutes: 8
 cluster: {nodes: 3}
 engine: raftarium  # the captions describe the election timers
+rewindable: true
 steps:
   - wait: "calm"
     say:
@@ -15,40 +16,77 @@ steps:
     term: {en: "election timeout", zh_CN: "选举超时"}
     point: ["timers", "at {leader} message heartbeat"]
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", old: "term"}
-    ask: {en: "We freeze {boss}. What will {a} and {b} do?", zh_CN: "{boss} 从现在起停住不动。{a} 和 {b} 会做什么？"}
+    ask: {en: "{boss} is about to freeze. What will {a} and {b} do?", zh_CN: "{boss} 马上会停住不动。{a} 和 {b} 会做什么？"}
     choices:
-      - {en: "They keep waiting for {boss} to resume.", zh_CN: "一直等到 {boss} 恢复运行。", right: "leader == ''"}
-      - {en: "The first to time out starts an election.", zh_CN: "先超时的那个发起选举。", right: "leader != ''", expected: true}
+      - {en: "They wait for {boss} to resume.", zh_CN: "一直等到 {boss} 恢复运行。"}
+      - {en: "The first to time out seeks votes.", zh_CN: "先超时的那个去争取选票。", right: "role(a) == 'pre-candidate'", expected: true}
       - {en: "The deputy that {boss} chose takes over.", zh_CN: "由 {boss} 指定的副手接任。"}
-    do: ["pause {boss}"]
-    wait: "process(boss) == 'paused' and leader != '' and term > old"
+    task:
+      en: "Stop the heartbeats: click {boss} and choose “Freeze”."
+      zh_CN: "让心跳停下来：点击 {boss}，选择“冻结”。"
+    next: {en: "Freeze {boss}", zh_CN: "冻结 {boss}"}
+    solution: ["pause {boss}"]
+    done: "process(boss) == 'paused'"
+    do: ["hold {b} timers", "hold {a} {b}", {until: "role(a) == 'pre-candidate'"}, "hold '*' timers"]
+    wait: "role(a) == 'pre-candidate' and term(a) == old"
+    hold: timers
     say:
-      en: "{leader} timed out, became a candidate and sent RequestVote messages. The other node voted for it, so it is now the leader."
-      zh_CN: "{leader} 的计时器走完了，于是成为候选人，发出 RequestVote 请求投票。它拿到另一个节点的选票，当选领导者。"
-    header: [leader]
+      en: "{a}’s timer ran out. Before it starts an election, it asks whether it could win. This poll is a pre-vote. We are holding its message."
+      zh_CN: "{a} 的计时器走完了。发起选举之前，它先问一问自己能否当选，这叫预投票（pre-vote）。我们暂扣了它的消息。"
+    term: {en: "pre-vote", zh_CN: "预投票"}
+    point: ["at {a} message pre-vote-request to {b}", "node {a}"]
+  - ask: {en: "{b} is going to support {a}. What will {a}’s term be when it becomes the leader?", zh_CN: "{b} 会支持 {a}。{a} 当选时，它的任期是多少？"}
+    pick: number
+    choices:
+      - {value: "{old}", right: "term(a) == old"}
+      - {value: "{old + 1}", right: "term(a) == old + 1", expected: true}
+      - {value: "{old + 2}", right: "term(a) == old + 2"}
+    task:
+      en: "Click {a}’s pre-vote request, which is waiting on its way to {b}, and choose “Deliver”."
+      zh_CN: "{a} 的预投票请求正停在去 {b} 的路上。点击它，选择“送达”。"
+    next: {en: "Deliver it to {b}", zh_CN: "送达 {b}"}
+    solution: ["hold {a} {b} --off"]
+    done: "term(a) > old"
+    do: ["hold {a} {b} --off"]
+    wait: "leader == a and commit(a) == last(a)"
+    hold: timers
+    say:
+      en: "{a} became a candidate for the next term, and sent RequestVote. With its own vote and {b}’s, it is the leader of term {term(a)}."
+      zh_CN: "{a} 成为下一个任期的候选人，发出 RequestVote。有了自己和 {b} 的两票，它成了任期 {term(a)} 的领导者。"
+    header: [leader, term]
     term: {en: "candidate", zh_CN: "候选人"}
-    point: ["tally", "at {leader} message vote-request", "node {leader}"]
+    point: ["tally", "at {a} message vote-request", "node {a}"]
   - say:
       en: "Each election starts a new numbered period called a term. This election took the cluster from term {old} to term {term}."
       zh_CN: "每次选举都开始一段带编号的时期，叫任期（term）：原来是 {old}，现在是 {term}。"
-    header: [term]
     term: {en: "term", zh_CN: "任期"}
     point: ["node {boss}", "node {leader}"]
-  - ask: {en: "{boss} resumes, still believing it is the leader. Which leader steps down?", zh_CN: "{boss} 醒来，仍以为自己是领导者。哪个领导者会下台？"}
+  - say:
+      en: "A new leader first appends an empty entry, a no-op. Committing it also commits whatever earlier leaders left in the log."
+      zh_CN: "新领导者先追加一个空条目（no-op）。它一提交，以前的领导者留在日志里的条目也就都提交了。"
+    term: {en: "no-op", zh_CN: "空条目"}
+    point: ["at {a} entry noop"]
+  - ask: {en: "{boss} resumes, still believing that it is the leader. Which node steps down?", zh_CN: "{boss} 醒来时，仍以为自己是领导者。哪个节点会下台？"}
+    pick: node
     choices:
-      - {en: "{boss}, because its term is lower.", zh_CN: "{boss}，因为它的任期比对方的低。", right: "role(boss) == 'follower'", expected: true}
-      - {en: "The new one, because {boss} was first.", zh_CN: "新领导者，因为 {boss} 在先。", right: "role(boss) == 'leader'"}
-      - {en: "Neither, because both were elected.", zh_CN: "都不下台，因为都是选出来的。", position: 2}
-    do: ["resume {boss}"]
-    wait: "process(boss) == 'running' and calm and role(boss) == 'follower'"
+      - {value: "{boss}", right: "role(boss) == 'follower'", expected: true}
+      - {value: "{a}", right: "role(a) == 'follower'"}
+      - {en: "Neither of them", zh_CN: "两个都不下台"}
+    task:
+      en: "Wake it up: click {boss} and choose “Resume”."
+      zh_CN: "把它唤醒：点击 {boss}，选择“解冻”。"
+    next: {en: "Resume {boss}", zh_CN: "解冻 {boss}"}
+    solution: ["resume {boss}"]
+    done: "process(boss) == 'running'"
+    wait: "process(boss) == 'running' and calm and role(boss) == 'follower' and leader == a"
     say:
-      en: "Every message carries a term. As soon as {boss} saw a higher one, it stepped down and became a follower."
-      zh_CN: "{boss} 一得知有更高的任期，就成了跟随者。每条消息都带着任期。"
+      en: "Votes, appends and heartbeats carry their sender’s term. As soon as {boss} saw a higher one, it stepped down and became a follower."
+      zh_CN: "投票、追加和心跳消息都带着发送者的任期。{boss} 一得知有更高的任期，就下台成了跟随者。"
     point: ["terms", "node {boss}"]
   - remember: {now: "leader", other: "follower"}
     task:
-      en: "Your turn: get a node other than {now} elected, any way you like."
-      zh_CN: "轮到你了：用任何办法，让 {now} 以外的节点当上领导者。"
+      en: "Get a node other than {now} elected, any way you like."
+      zh_CN: "用任何办法，让 {now} 以外的节点当上领导者。"
     hints:
       - {when: "in_touch < majority", en: "A node can’t get two votes on its own. Start or resume a node, or press H to heal the links.", zh_CN: "一个节点单独凑不齐两票。请启动或解冻一个节点，或者按 H 修复链路。"}
       - {when: "leader == now and running < 3", en: "Losing a follower doesn’t start an election, because {now} still sends heartbeats. Bring the follower back, and try {now}.", zh_CN: "少一个跟随者不会引起选举，因为 {now} 还在发心跳。让跟随者回来，再对 {now} 试试。"}
@@ -67,7 +105,7 @@ review:
   - ask: {en: "Why are election timeouts randomized?", zh_CN: "超时为什么是随机的？"}
     choices:
       - {en: "So that attackers can’t predict an election.", zh_CN: "让攻击者猜不到选举的时间。"}
-      - {en: "So that one node usually starts before the rest.", zh_CN: "让某个节点比别人先发起选举。", right: true}
+      - {en: "So that one node starts before the rest.", zh_CN: "让某个节点比别人先发起选举。", right: true}
       - {en: "So that the nodes take turns as leader.", zh_CN: "让各节点轮流当领导者。"}
     say: {en: "With identical timeouts, several nodes would often become candidates at once and split the vote.", zh_CN: "如果超时都一样，常会有几个节点同时成为候选人，选票就被瓜分了。"}
     replay: 1
@@ -77,7 +115,7 @@ review:
       - {en: "Once for each candidate", zh_CN: "给每个候选人各投一次"}
       - {en: "Once after each restart", zh_CN: "每次重启之后可以投一次", position: 1}
     say: {en: "Only once, so a term never has two leaders. The vote is saved to disk, so the node remembers it after a restart.", zh_CN: "一次。所以一个任期不会有两个领导者。选票记在磁盘上，重启也不会忘。"}
-    replay: 2
+    replay: 3
   - ask: {en: "By default, etcd’s election timeout is 1 to 2 s. What if messages are sometimes delayed by 3 s?", zh_CN: "etcd 默认的选举超时是 1 到 2 秒。如果消息有时延迟 3 秒呢？"}
     choices:
       - {en: "A leader can be replaced although it is healthy.", zh_CN: "正常的领导者也会被换掉。", right: true}
@@ -94,3 +132,5 @@ misconceptions:
     right: {en: "Leaders are always elected. Even a leadership transfer just tells a follower to start an election right away.", zh_CN: "由选票产生。即使是移交，也只是让某个跟随者立即请求投票。"}
   - wrong: {en: "A timeout proves that a node has crashed.", zh_CN: "超时证明节点已经宕机。"}
     right: {en: "A timeout only proves that no response arrived in time. The node may be frozen or unreachable, and may come back as if nothing had happened.", zh_CN: "它只证明没有及时应答。节点可能被冻结或断了网，回来时还以为什么也没发生。"}
+  - wrong: {en: "New entries wait for the next heartbeat.", zh_CN: "条目要等下一次心跳才发出。"}
+    right: {en: "The leader sends new entries immediately, without waiting for a heartbeat.", zh_CN: "领导者会立即发出新条目，不等心跳。"}

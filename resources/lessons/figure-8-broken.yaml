@@ -21,36 +21,53 @@ steps:
       zh_CN: "n1 有任期 2 的 x = 1。在同一个索引上，n3 有任期 3 的空条目。"
     point: ["at n1 entry put x = 1", "at n3 entry noop"]
   - first: {en: "n1 is reelected and replicates x = 1 to n2. The value is so large that it is sent in a message of its own.", zh_CN: "n1 重新当选，把 x = 1 复制给 n2。这个值很大，所以单独占一条消息。"}
-    do: ["play figure-8 11 as light"]
+    do: ["play figure-8 12 as light"]
     wait: "term(n1) == 4 and termat(n2, last(n2)) == 2 and last(n2) == last(n3) and light == ''"
     say:
       en: "Two of the three nodes have x = 1. n1 will commit it as soon as n2’s acknowledgment arrives."
       zh_CN: "三个里有两个存了 x = 1。n2 的确认一到，n1 就会提交它。"
     point: ["entry put x = 1", "at n2 message append-accepted to n1"]
-  - ask: {en: "Meanwhile, n3 requests votes again. Will n2, which has x = 1, vote for it?", zh_CN: "这时 n3 再次请求投票。有 x = 1 的 n2 会投给它吗？"}
+  - remember: {place: "last(n2)"}
+    ask: {en: "Meanwhile, n3 requests votes again. Will n2, which has x = 1, vote for it?", zh_CN: "这时 n3 再次请求投票。有 x = 1 的 n2 会投给它吗？"}
     choices:
       - {en: "No, n3 lacks an entry that a majority has.", zh_CN: "不会，n3 缺少多数派都有的条目。", right: "vote(n2) != n3"}
       - {en: "Yes, n3’s last entry has a higher term.", zh_CN: "会，n3 最后一个条目的任期更高。", right: "vote(n2) == n3", expected: true}
       - {en: "Yes, n2 votes for any node with a new term.", zh_CN: "会，谁发起新任期，n2 就投给谁。", position: 1}
-    do: ["play figure-8 15 as light"]
-    wait: "role(n3) == 'leader' and term(n3) == 5 and light == ''"
+    task:
+      en: "Before n2’s acknowledgment arrives, get n3 elected. To deliver a message, click it."
+      zh_CN: "赶在 n2 的确认到达之前，让 n3 当选。点击一条消息，就可以送达它。"
+    hints:
+      - {when: "termat(n2, last(n2)) == 4", en: "n2 has n1’s entry from term 4 now, so n3 can’t win. Click “Reset this step”.", zh_CN: "n2 已经有了 n1 任期 4 的条目，n3 赢不了了。请点击“重置这一步”。"}
+      - {when: "role(n1) != 'leader'", en: "n1 has stepped down, so it can’t commit anything. Click “Reset this step”.", zh_CN: "n1 已经下台，什么也提交不了了。请点击“重置这一步”。"}
+      - {en: "Choose “Time out now” for n3. Then deliver its request to n2, and n2’s reply.", zh_CN: "对 n3 选择“立即超时”。再把它的请求送达 n2，把 n2 的回复送回来。"}
+    solution: ["play figure-8 15"]
+    mistakes:
+      - ["timeout n3"]
+      - ["timeout n3", "hold n3 n1 --off", "hold n1 n3 --off"]
+    done: "role(n3) == 'leader' and term(n3) > 4 and role(n1) == 'leader'"
+    wait: "role(n3) == 'leader'"
     say:
       en: "Term 3 beats term 2, so n3 is elected. Its log will overwrite x = 1, even though a majority has that entry."
       zh_CN: "任期 3 高于任期 2，所以 n3 当选了。尽管多数派都有 x = 1，它还是会被 n3 的日志覆盖。"
     point: ["at n2 comparison", "node n3"]
-  - first: {en: "Now n2’s acknowledgment reaches n1, which hasn’t heard of the election.", zh_CN: "现在 n2 的确认到了 n1，而 n1 还不知道这次选举。"}
-    do: ["play figure-8 as light"]
-    wait: "commit(n1) == last(n2) and light == 'leaders-have-all'"
+  - task:
+      en: "Click n2’s acknowledgment, which is waiting on its way to n1, and choose “Deliver”."
+      zh_CN: "n2 的确认消息正停在去 n1 的路上。点击它，选择“送达”。"
+    next: {en: "Deliver it to n1", zh_CN: "送达 n1"}
+    solution: ["hold n2 n1 --off"]
+    done: "commit(n1) >= place"
+    wait: "commit(n1) >= place"
     say:
       en: "n1 commits x = 1 and tells the client that the write succeeded. The new leader doesn’t have it, so a safety check turns red."
       zh_CN: "n1 提交了 x = 1，告诉客户端写入成功。新领导者却没有它，于是一项安全检查变红了。"
     header: [checks]
     point: ["client Alice", "log n3", "checks"]
-  - ask: {en: "We restore the rule and replay the same steps on fresh nodes. Can n3 still be elected?", zh_CN: "恢复这条规则，换一批新节点，重放同样的步骤。n3 还能当选吗？"}
+  - ask: {en: "We restore the rule and replay the same steps on fresh nodes. Who leads the latest term in the end?", zh_CN: "恢复这条规则，换一批新节点，重放同样的步骤。最后，最新任期的领导者是谁？"}
+    pick: node
     choices:
-      - {en: "Yes, the rule doesn’t affect the voting.", zh_CN: "能，这条规则并不影响投票。", right: "role(n3) == 'leader'", expected: true}
-      - {en: "No, the rule makes n2 reject it.", zh_CN: "不能，这条规则会让 n2 拒绝它。", right: "role(n3) != 'leader'"}
-      - {en: "Yes, but it fetches x = 1 first.", zh_CN: "能，但它要先取回 x = 1。"}
+      - {value: "n1", right: "leader == n1"}
+      - {value: "n2", right: "leader == n2"}
+      - {value: "n3", right: "leader == n3", expected: true}
     do: ["play figure-8 --with-rule as light"]
     wait: "role(n3) == 'leader' and term(n3) == 5 and commit(n1) < last(n2) and light == ''"
     say:
@@ -66,7 +83,6 @@ review:
     say:
       en: "The voting node may not know which entries are committed."
       zh_CN: "投票的节点未必知道哪些条目已经提交。"
-    replay: 4
   - ask: {en: "If n2 had received the entry from term 4, could n3 have won?", zh_CN: "如果 n2 收到了任期 4 的条目，n3 还能当选吗？"}
     choices:
       - {en: "No, both other logs would be more up to date.", zh_CN: "不能，另外两份日志都比它的新。", right: true}

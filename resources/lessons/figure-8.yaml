@@ -1,12 +1,13 @@
 place: 2.8
-title: {en: "Stored on a majority, but still overwritten", zh_CN: "三个节点都有，还是被覆盖"}
+title: {en: "Figure 8 of the Raft paper", zh_CN: "Raft 论文的图 8"}
 about:
-  en: "An entry reaches three of five disks and is still overwritten. Watch Figure 8 of the Raft paper play out."
-  zh_CN: "五块磁盘里已有三块存下了一个条目，它却还是被覆盖：亲眼看看 Raft 论文的图 8。"
-minutes: 8
+  en: "An entry reaches two of five disks, and then three. When is it safe? This is the hardest case in the Raft paper."
+  zh_CN: "一个条目先存到五块磁盘里的两块，后来是三块。它什么时候才安全？这是 Raft 论文里最难的一种情形。"
+minutes: 10
 # A spontaneous election would change the story, so the nodes are paused while the class talks, and wait 25 s for a
 # leader while they run.
 cluster: {nodes: 5, pre-vote: off, check-quorum: off}
+rewindable: true
 steps:
   - wait: "calm"
   # A paused node still receives its messages when it resumes, so we partition the network as well. The two large values
@@ -32,7 +33,28 @@ steps:
       - {en: "Yes, if all three of them agree.", zh_CN: "能，只要这三个节点都同意。", right: "termat(d, last(d)) > termat(boss, last(boss))", expected: true}
       - {en: "No, they lack an entry that {a} has.", zh_CN: "不能，它们缺一个 {a} 有的条目。", right: "termat(d, last(d)) <= termat(boss, last(boss))"}
       - {en: "Yes, but it fetches x = old first.", zh_CN: "能，但要先取回 x = old。", position: 1}
-    do: ["pause {a}", "kill {boss}", "resume {b}", "resume {c}", "resume {d}", {until: "running == 3"}, "campaign {d}", {until: "vote(b) == d and vote(c) == d"}, "hold {d} {b}", "hold {d} {c}", "hold {b} {d} --off", "hold {c} {d} --off", {until: "role(d) == 'leader' and termat(d, last(d)) == term(d) and durable(d) >= last(d)"}, "kill {d}", "pause {b}", "pause {c}"]
+    task:
+      en: "Crash the leader: click {boss} and choose “Kill”."
+      zh_CN: "让领导者宕机：点击 {boss}，选择“杀死”。"
+    next: {en: "Kill {boss}", zh_CN: "杀死 {boss}"}
+    solution: ["kill {boss}"]
+    done: "process(boss) == 'stopped'"
+    do:
+      - "pause {a}"
+      - "resume {b}"
+      - "resume {c}"
+      - "resume {d}"
+      - {until: "running == 3"}
+      - "campaign {d}"
+      - {until: "vote(b) == d and vote(c) == d"}
+      - "hold {d} {b}"
+      - "hold {d} {c}"
+      - "hold {b} {d} --off"
+      - "hold {c} {d} --off"
+      - {until: "role(d) == 'leader' and termat(d, last(d)) == term(d) and durable(d) >= last(d)"}
+      - "kill {d}"
+      - "pause {b}"
+      - "pause {c}"
     wait: "process(d) == 'stopped' and paused == 3 and termat(d, last(d)) > termat(b, last(b)) and termat(d, last(d)) > termat(c, last(c))"
     hold: timers
     say:
@@ -41,55 +63,113 @@ steps:
     header: [term]
     show: {picture: "logs", entry: "place"}
     point: ["at {d} entry noop", "at {d} votes"]
-  - ask: {en: "{boss} is reelected and replicates x = old to {b}, so three of five disks have it. Is it committed?", zh_CN: "{boss} 重新当选，把 x = old 复制给 {b}：五块磁盘里有了三块。它会提交吗？"}
+  # {d} has already used the next term, so this takes two or three attempts.
+  - ask: {en: "{boss} is reelected and copies x = old to {b}, its third disk. Which is the last entry that {boss} considers committed?", zh_CN: "{boss} 重新当选，把 x = old 复制给 {b}，五块磁盘里已有三块存下了它。{boss} 认定已提交的最后一个条目是哪个？"}
+    pick: entry
     choices:
-      - {en: "Yes, a majority now has it on disk.", zh_CN: "会，多数派已经存下了它。", right: "commit(boss) >= entry(boss, 'put x = old')"}
-      - {en: "No, only current-term entries count.", zh_CN: "不会，只有当前任期的条目才计数。", right: "commit(boss) < entry(boss, 'put x = old')", expected: true, position: 1}
-      - {en: "No, commits need all five disks.", zh_CN: "不会，提交需要五块磁盘都有。"}
-    # {d} has already used the next term, so this takes two or three attempts.
-    do: ["start --node {boss}", "heal {boss} {b}", "delay {boss} {b} 4s", "resume {a}", "resume {b}", {until: "process(boss) == 'running'"}, "campaign {boss}", "campaign {boss}", "campaign {boss}", {until: "role(boss) == 'leader' and match(b) >= entry(boss, 'put x = old')"}, "kill {boss}", "pause {a}", "pause {b}"]
+      - {value: "{place - 1}", right: "commit(boss) == place - 1", expected: true}
+      - {value: "{place}", right: "commit(boss) == place"}
+      - {value: "{place + 1}", right: "commit(boss) == place + 1"}
+    task:
+      en: "Bring the old leader back: click {boss} and choose “Start”."
+      zh_CN: "让旧领导者回来：点击 {boss}，选择“启动”。"
+    next: {en: "Start {boss}", zh_CN: "启动 {boss}"}
+    solution: ["start --node {boss}"]
+    done: "process(boss) == 'running'"
+    do:
+      - "heal {boss} {b}"
+      - "delay {boss} {b} 4s"
+      - "resume {a}"
+      - "resume {b}"
+      - {until: "process(boss) == 'running'"}
+      - "campaign {boss}"
+      - "campaign {boss}"
+      - "campaign {boss}"
+      - {until: "entry(b, 'put x = old') > 0"}
+      - "hold {boss} {b}"
+      - {until: "role(boss) == 'leader' and match(b) >= entry(boss, 'put x = old')"}
+      - "kill {boss}"
+      - "pause {a}"
+      - "pause {b}"
     wait: "process(boss) == 'stopped' and paused == 3 and disks_with('put x = old') == 3"
-    hold: timers
     within: 90s
+    hold: timers
     say:
       en: "{boss} didn’t commit x = old, because a leader only counts replicas of entries from its current term. Then it crashed again."
       zh_CN: "{boss} 没有提交 x = old：领导者只统计自己任期的条目存了几份。然后它又宕机了。"
     header: [leader, commit]
-    show: {picture: "logs", entry: "place"}
+    show: {picture: logs}
     point: ["entry put x = old"]
   # The timers stay frozen until {d} has won. Then they run, because the task needs them.
-  - ask: {en: "{d} comes back, along with {b} and {c}. Can x = old still be lost?", zh_CN: "{d} 回来了，{b} 和 {c} 也醒了。x = old 还会消失吗？"}
+  - ask: {en: "{boss} is down, and {a} is frozen. If {b}, {c} and {d} come back, which of them can be elected?", zh_CN: "{boss} 宕机了，{a} 还冻结着。如果 {b}、{c} 和 {d} 都回来，其中哪一个能当选？"}
+    pick: node
     choices:
-      - {en: "No, it is on three of the five disks.", zh_CN: "不会，五块磁盘里有三块存着它。", right: "entry(b, 'put x = old') > 0"}
-      - {en: "Yes, {d}’s last entry is from a higher term.", zh_CN: "会，{d} 的末尾条目任期更高。", right: "entry(b, 'put x = old') == 0", expected: true}
-      - {en: "No, a new leader collects missing entries.", zh_CN: "不会，新领导者会收集缺少的条目。"}
-    do: ["heal", "start --node {d}", "resume {b}", "resume {c}", {until: "process(d) == 'running'"}, "campaign {d}", "campaign {d}", "campaign {d}", {until: "leader == d and commit(d) == last(d)"}, "hold '*' timers --off"]
+      - {value: "{b}", right: "leader == b"}
+      - {value: "{c}", right: "leader == c"}
+      - {value: "{d}", right: "leader == d", expected: true}
+      - {en: "None of them", zh_CN: "哪个都不能"}
+    task:
+      en: "Bring it back: click {d} and choose “Start”."
+      zh_CN: "让它回来：点击 {d}，选择“启动”。"
+    next: {en: "Start {d}", zh_CN: "启动 {d}"}
+    solution: ["start --node {d}"]
+    done: "process(d) == 'running'"
+    do:
+      - "heal"
+      - "resume {b}"
+      - "resume {c}"
+      - {until: "process(d) == 'running'"}
+      - "campaign {d}"
+      - "campaign {d}"
+      - "campaign {d}"
+      - {until: "leader == d and commit(d) == last(d)"}
+      - "hold '*' timers --off"
     wait: "leader == d and commit(d) == last(d) and last(b) == last(d) and last(c) == last(d) and logs_with('put x = old') == 2"
-    hold: timers
     within: 90s
+    hold: timers
     say:
-      en: "{b} and {c} voted for {d} because its last entry has a higher term than theirs. Its log then overwrote x = old."
-      zh_CN: "{d} 的最后一个条目比 {b} 和 {c} 的都新，所以它们投票给 {d}。x = old 被它的日志覆盖了。"
-    show: {picture: "logs", entry: "place"}
-    point: ["at {b} entry put x = old", "at {b} comparison"]
+      en: "{b} and {c} voted for {d}, because its last entry has a higher term. x = old was in conflict with {d}’s log, so it was overwritten."
+      zh_CN: "{d} 的最后一个条目任期更高，所以 {b} 和 {c} 都投给了它。x = old 与 {d} 的日志冲突，于是被覆盖了。"
+    term: {en: "conflict", zh_CN: "冲突"}
+    show: {picture: logs, entry: "place"}
+    point: ["log {b}", "at {b} comparison"]
   - task:
-      en: "{boss} and {a} still have x = old. In the “Node” tab, use “Actions ▾” to bring them both back, and watch their logs."
-      zh_CN: "{boss} 和 {a} 还有 x = old。用“节点”标签页里的“操作 ▾”让它们都回来，看看它们的日志。"
+      en: "Two logs still have x = old. Get it out of every log."
+      zh_CN: "还有两份日志里有 x = old。让它从所有日志里消失。"
     hints:
       - {when: "in_touch < majority", en: "The cluster needs three of its five nodes to make progress. Bring back the ones that are down.", zh_CN: "五个里要有三个在运行才能继续。让缺席的节点回来。"}
-      - {when: "process(boss) == 'running' and process(a) == 'paused'", en: "{a} is still frozen. Select it, click “Actions ▾” and choose “Resume”.", zh_CN: "{a} 还冻结着。选中它，点击“操作 ▾”，再选择“解冻”。"}
-      - {when: "process(boss) == 'stopped' and process(a) == 'running'", en: "{boss} is still down. Select it, click “Actions ▾” and choose “Start”.", zh_CN: "{boss} 还没有启动。选中它，点击“操作 ▾”，再选择“启动”。"}
-      - {en: "Select {boss}, click “Actions ▾” and choose “Start”. For {a}, choose “Resume”.", zh_CN: "选中 {boss}，点击“操作 ▾”，再选择“启动”。对 {a} 则选择“解冻”。"}
+      - {en: "A log is repaired only while its node hears from the leader. Click {boss} and {a}.", zh_CN: "节点要能收到领导者的消息，日志才会被修正。点击 {boss} 和 {a} 看看。"}
     solution: ["start --node {boss}", "resume {a}"]
     mistakes:
       - ["start --node {boss}"]
       - ["resume {a}"]
+    done: "logs_with('put x = old') == 0 and calm"
     wait: "logs_with('put x = old') == 0 and calm"
     say:
       en: "x = old is gone from every log. No guarantee is violated, because the write was never acknowledged to the client."
       zh_CN: "哪份日志里都没有 x = old 了。这不违反任何保证：写它的客户端从未收到“已写入”的应答。"
-    show: {picture: "logs", tab: "node", select: "{boss}", entry: "place"}
+    show: {picture: logs, entry: "place"}
     point: ["at {boss} entry noop", "client Alice"]
+  - remember: {next: "follower", top: "last(leader)"}
+    ask: {en: "{next} takes over as leader, and no client writes anything. How many entries are added to the log?", zh_CN: "{next} 接任领导者，没有客户端写入。日志会增加几个条目？"}
+    pick: number
+    choices:
+      - {value: "0", right: "last(next) - top == 0"}
+      - {value: "1", right: "last(next) - top == 1", expected: true}
+      - {value: "3", right: "last(next) - top == 3"}
+    task:
+      en: "Hand over: click {next} and choose “More” → “Transfer leadership”."
+      zh_CN: "进行移交：点击 {next}，选择“更多”→“把领导权移交给它”。"
+    next: {en: "Transfer to {next}", zh_CN: "移交给 {next}"}
+    solution: ["transfer {next}"]
+    done: "leader == next"
+    wait: "leader == next and calm"
+    say:
+      en: "This is what the empty entry is for. It belongs to the leader’s own term, so it can be committed, and that commits everything before it."
+      zh_CN: "这就是空条目的用处。它属于领导者自己的任期，所以可以提交；它一提交，前面的条目也就全部提交了。"
+    term: {en: "empty entry", zh_CN: "空条目"}
+    show: {picture: logs}
+    point: ["entry noop"]
 review:
   - ask: {en: "What would have gone wrong if the leader had committed x = old once it was on three disks?", zh_CN: "如果三块磁盘存下 x = old 时领导者就提交了它，会出什么问题？"}
     choices:
@@ -111,7 +191,6 @@ review:
       - {en: "{d}’s request was the first to arrive.", zh_CN: "{d} 的投票请求最先到达。"}
       - {en: "{d}’s commit index was higher.", zh_CN: "{d} 的提交索引比它的更高。", position: 2}
     say: {en: "{d}’s last entry has a higher term, so its log counts as more up to date.", zh_CN: "{d} 的最后一个条目任期更高，所以它的日志算是比较新的。"}
-    replay: 5
 plan:
   - {minutes: 10, en: "Draw Figure 8 of the paper on the board, up to panel (c). What could happen next?", zh_CN: "在黑板上画出论文的图 8，画到 (c) 为止。接下来可能发生什么？"}
   - {minutes: 20, en: "Run the lesson. Write each node’s term next to its name, since the terms decide every vote. The large values are only there to make x = old travel separately from the entries after it.", zh_CN: "上这一课。把任期写在名字旁边：每次投票都由它决定。两个很大的值只有一个用处：让 x = old 先到，后面的条目留在下一条消息里。"}
@@ -120,3 +199,5 @@ plan:
 misconceptions:
   - wrong: {en: "An entry that is on a majority of disks can’t be lost.", zh_CN: "多数磁盘上都有的内容不会丢。"}
     right: {en: "The entry can be lost as long as a node whose last entry has a higher term could still win an election. Only committed entries are safe.", zh_CN: "只要日志末尾任期更高的节点还可能当选，就可能丢。已提交的才不会丢。"}
+  - wrong: {en: "An entry is committed as soon as a majority has stored it.", zh_CN: "多数派存下的就是已提交的。"}
+    right: {en: "That’s true only if the entry is from the leader’s current term, or comes before a committed entry from that term.", zh_CN: "条目要么属于领导者自己的任期，要么后面有一个这样的条目已经提交，才算已提交。"}

@@ -1,9 +1,9 @@
 place: 5.7
 title: {en: "How the store finds a key", zh_CN: "存储怎样找到一个键"}
 about:
-  en: "The database file is sorted by revision, not by key. An in-memory index maps each key to its revisions."
-  zh_CN: "数据库文件按修订版本（revision）排序，而不是按键排序。内存里的索引把两者连起来。"
-minutes: 6
+  en: "A store keeps many versions of each key in one file. How does it find the right one?"
+  zh_CN: "存储把每个键的许多版本都放在一个文件里。它怎样找到要找的那一个？"
+minutes: 7
 cluster: {nodes: 1}
 steps:
   - wait: "calm"
@@ -16,32 +16,54 @@ steps:
       zh_CN: "每次写入都在数据库文件里新增一行，这个文件也叫后端（backend）。各行按修订版本和子版本排序：2.0、3.0、4.0。"
     header: [revision]
     point: ["layer backend"]
-  - first: {en: "A client reads x.", zh_CN: "一个客户端读取 x。"}
+  - say:
+      en: "In etcd, this file is a bbolt (boltdb) database: a B+ tree on disk, keyed by revision. Our nodes use LMDB, which has the same design."
+      zh_CN: "在 etcd 里，这个文件是 bbolt（boltdb）数据库：磁盘上的一棵 B+ 树，以修订版本为键。我们的节点用的是 LMDB，设计相同。"
+    term: {en: "bbolt", zh_CN: "bbolt"}
+    point: ["layer backend"]
+  - task:
+      en: "The file isn’t sorted by key, so how is x found? Type in the Console: etcdctl get x"
+      zh_CN: "文件不按键排序，那怎样找到 x？在控制台输入：etcdctl get x"
+    type: "etcdctl get x"
+    solution: ["at n1 get x as tried"]
+    done: "read_result(n1, 'x') == 'found'"
     do: ["at n1 get x as newest_x"]
     wait: "newest_x == 'b'"
     say:
-      en: "The in-memory key index lists the revisions of x: 2.0 and 4.0. The store picks the newest and fetches “{newest_x}” from that row."
-      zh_CN: "内存中的键索引（key index）记着 x 的修订版本：2.0 和 4.0。存储选出其中最新的一个，再到后端的那一行取出 x 的值 {newest_x}。"
+      en: "The key index, a B-tree in memory, lists the revisions of x: 2.0 and 4.0. The store picks the newest and fetches “{newest_x}” from that row."
+      zh_CN: "键索引（key index）是内存中的一棵 B 树，记着 x 的修订版本：2.0 和 4.0。存储选出最新的一个，再到那一行取出值 {newest_x}。"
     term: {en: "key index", zh_CN: "键索引"}
     show: {layers: ["index", "backend", "read"], accent: "index"}
     point: ["layer index", "layer read"]
-  - ask: {en: "What do you get if you read x at revision 3?", zh_CN: "在修订版本 3 读 x，会得到什么？"}
+  - ask: {en: "A client reads x at revision 3. From which revision’s row does the value come?", zh_CN: "客户端在修订版本 3 读 x。值来自哪个修订版本的那一行？"}
+    pick: number
     choices:
-      - {en: "No value, since row 3.0 is y’s.", zh_CN: "得不到值，3.0 这一行属于 y。", right: "seen == ''"}
-      - {en: "The value “a”, from row 2.0.", zh_CN: "得到 a，来自 2.0 这一行。", right: "seen == 'a'", expected: true}
-      - {en: "The value “b”, from row 4.0.", zh_CN: "得到 b，来自 4.0 这一行。", right: "seen == 'b'"}
+      - {value: "2", right: "seen == 'a'", expected: true}
+      - {value: "3"}
+      - {value: "4"}
+    task:
+      en: "Try it. Type in the Console: etcdctl get x --rev=3"
+      zh_CN: "试试看。在控制台输入：etcdctl get x --rev=3"
+    type: "etcdctl get x --rev=3"
+    solution: ["at n1 get x --revision 3 as tried"]
+    done: "read_revision(n1, 'x') == 3"
     do: ["at n1 get x --revision 3 as seen"]
     say:
       en: "The key index finds the last change to x at or before revision 3. That’s 2.0, so you get “{seen}”."
       zh_CN: "键索引找出 x 不晚于修订版本 3 的最后一次变更，也就是 2.0，所以得到 {seen}。"
-    show: {pending: "get x --rev=3"}
     point: ["key x = a", "layer read"]
   - ask: {en: "n1 restarts and loses its key index. Can it still find the old value of x?", zh_CN: "n1 重启，内存中的键索引没有了。它还找得到 x 的旧值吗？"}
     choices:
       - {en: "No, it finds only the latest value.", zh_CN: "找不到，它只能找到最新的值。", right: "again != 'a'"}
       - {en: "Yes, it scans the rows of its backend file.", zh_CN: "找得到，它会扫描后端文件。", right: "again == 'a'", expected: true}
       - {en: "Yes, it replays its WAL from the start.", zh_CN: "找得到，它会从头重放 WAL。", position: 1}
-    do: ["restart n1", {until: "calm"}, "at n1 get x --revision 3 as again"]
+    task:
+      en: "Wipe out its memory: click n1 and choose “Kill”."
+      zh_CN: "让它丢掉内存里的一切：点击 n1，选择“杀死”。"
+    next: {en: "Kill n1", zh_CN: "杀死 n1"}
+    solution: ["kill n1"]
+    done: "process(n1) == 'stopped'"
+    do: ["start --node n1", {until: "calm"}, "at n1 get x --revision 3 as again"]
     say:
       en: "n1 finds “{again}”. Each row also contains its key, so a node rebuilds the key index at startup by scanning all the rows."
       zh_CN: "n1 找到了 {again}。每一行里也存着键，所以节点启动时扫描所有行，就能重建键索引。"
@@ -49,20 +71,23 @@ steps:
     point: ["layer rebuild", "client Alice"]
   - remember: {mark: "revision"}
     task:
-      en: "Use the “Keys” tab to add a row to the backend."
-      zh_CN: "通过“键”标签页给后端添一行。"
+      en: "Add a row to the backend, without changing what a read of any key returns."
+      zh_CN: "给后端添一行，但不能改变任何键读到的结果。"
     hints:
-      - {en: "n1 is down. Switch to the “Ring” view, click n1 and start it.", zh_CN: "n1 已宕机。请切换到“环形”视图，点击 n1 并启动它。", when: "running == 0"}
-      - {en: "Choose “New key…”. Changing or deleting a key also adds a row.", zh_CN: "选择“新建键…”。修改或删除一个键也会添一行。"}
-    solution: ["put x c"]
+      - {when: "running == 0", en: "n1 is down. Switch to the “Ring” view, click n1 and start it.", zh_CN: "n1 已宕机。请切换到“环形”视图，点击 n1 并启动它。"}
+      - {when: "revision > mark", en: "That changed a result. Make x = b and y = 1 again, and delete any other key.", zh_CN: "这改变了读到的结果。请把 x 改回 b，y 改回 1，并删掉其他的键。"}
+      - {en: "Every put adds a row, whatever value it writes.", zh_CN: "不管写的是什么值，每次写入都会添一行。"}
+    solution: ["put x b"]
     mistakes:
       - ["at n1 get x as read_only"]
       - ["at n1 del z"]
-    wait: "calm and revision > mark"
+      - ["put x c"]
+      - ["put z 1"]
+    wait: "calm and revision > mark and keys(n1) == 2 and (value(n1, 'x') == 'b' or changed(n1, 'x') <= mark) and (value(n1, 'y') == '1' or changed(n1, 'y') <= mark)"
     say:
-      en: "The new row went to the end of the backend. None of the earlier rows was overwritten."
-      zh_CN: "新的一行排在后端的末尾，原有的行都没有被覆盖。"
-    show: {tab: "keys", layers: ["backend"], accent: "backend"}
+      en: "Even an unchanged value gets a new row, at the end of the backend. No earlier row is ever overwritten."
+      zh_CN: "即使值没有变，也会在后端的末尾新增一行。原有的行从不被覆盖。"
+    show: {tab: console, layers: ["backend"], accent: "backend"}
     point: ["layer backend"]
   - first: {en: "A client deletes y and then tries to read it.", zh_CN: "一个客户端删除 y，然后试着读取它。"}
     do: ["at n1 del y", "at n1 get y as gone"]

@@ -2,11 +2,12 @@ place: 2.2
 number: 6
 title: {en: "A follower crashes and catches up", zh_CN: "跟随者宕机与追赶"}
 about:
-  en: "A follower misses some writes. See how the leader works out which entries are missing and sends only those."
-  zh_CN: "一个跟随者错过了几次写入。领导者怎样发现它缺什么，并且只补发缺的部分？"
-minutes: 6
+  en: "A follower misses some writes. What does the leader send it, and can the leader tell why it was silent?"
+  zh_CN: "一个跟随者错过了几次写入。领导者会发给它什么？又能否知道它为什么没有回音？"
+minutes: 7
 looks: cells
 cluster: {nodes: 3}
+rewindable: true
 steps:
   - wait: "calm"
     show: {disc: term}
@@ -25,7 +26,13 @@ steps:
       - {en: "Yes, two of the three nodes are up.", zh_CN: "接受，三个里还有两个在运行。", right: "commit > before + 2", expected: true}
       - {en: "No, it has to wait for {away} to return.", zh_CN: "不接受，它要等 {away} 回来。", right: "commit <= before + 2"}
       - {en: "Yes, but it has to remove {away} first.", zh_CN: "接受，但它要先把 {away} 移除。", position: 1}
-    do: ["kill {away}", "put a 2", "put a 3", "put a 4"]
+    task:
+      en: "Crash the follower: click {away} and choose “Kill”."
+      zh_CN: "让跟随者宕机：点击 {away}，选择“杀死”。"
+    next: {en: "Kill {away}", zh_CN: "杀死 {away}"}
+    solution: ["kill {away}"]
+    done: "process(away) == 'stopped'"
+    do: ["put a 2", "put a 3", "put a 4"]
     wait: "process(away) == 'stopped' and entry(boss, 'put a = 4') > 0 and commit >= entry(boss, 'put a = 4') and entry(away, 'put a = 2') == 0"
     say:
       en: "All three writes succeeded. {away}’s log stops at the point where it crashed."
@@ -33,17 +40,22 @@ steps:
     show: {picture: "logs"}
     point: ["log {away}", "entry put a = 4"]
   - remember: {end: "last(away)"}
-    ask: {en: "{away} restarts. What does {boss} send it?", zh_CN: "{away} 重新启动。{boss} 会发给它什么？"}
+    ask: {en: "{away} restarts. Which entry will {boss} send it first?", zh_CN: "{away} 重新启动。{boss} 最先发给它哪个条目？"}
+    pick: entry
     choices:
-      - {en: "The whole log from index 1", zh_CN: "从索引 1 开始的整份日志"}
-      - {en: "The entries after index {end}", zh_CN: "索引 {end} 之后的条目", right: true}
-      - {en: "The latest value of each key", zh_CN: "每个键当前最新的值"}
-    do: ["start --node {away}"]
+      - {value: "{end + 1}", right: "entry(away, 'put a = 2') == end + 1", expected: true}
+      - {value: "{end + 2}"}
+      - {value: "{end + 3}"}
+    task:
+      en: "Bring it back: click {away} and choose “Start”."
+      zh_CN: "让它回来：点击 {away}，选择“启动”。"
+    next: {en: "Start {away}", zh_CN: "启动 {away}"}
+    solution: ["start --node {away}"]
+    done: "process(away) == 'running'"
     wait: "process(away) == 'running' and entry(away, 'put a = 4') > 0 and calm"
     say:
-      en: "{boss} remembered the match index and probed from there with a single AppendEntries, which {away} accepted."
-      zh_CN: "{boss} 记得匹配索引，就从那里发一条 AppendEntries 来探测；{away} 接受了。"
-    term: {en: "probed", zh_CN: "探测"}
+      en: "{boss} remembered {away}’s match index, {end}, and sent only the entries after it. {away} accepted them."
+      zh_CN: "{boss} 记得 {away} 的匹配索引是 {end}，所以只发了它后面的条目。{away} 接受了。"
     point: ["at {away} message append-accepted to {boss}", "at {away} entry put a = 4"]
   - remember: {mark: "revision", slow: "follower(2)"}
     task:
@@ -52,30 +64,29 @@ steps:
     hints:
       - {when: "stopped > 0", en: "Killing a node doesn’t count. Choose “Start” to bring it back, then try something less drastic.", zh_CN: "宕机的不算。先“启动”它，再想一个温和些的办法。"}
       - {when: "in_touch < majority", en: "Writes require two of the three nodes. Start or resume a node, or press H to heal the links.", zh_CN: "三个里要留下两个，否则什么也写不进去。请启动或解冻一个节点，或者按 H 修复链路。"}
-      - {when: "in_touch(n1) + in_touch(n2) + in_touch(n3) < 9", en: "Now press C to open the Faults panel, and write a key twice.", zh_CN: "现在按 C 打开故障面板，写两次键。"}
+      - {when: "in_touch(n1) + in_touch(n2) + in_touch(n3) < 9", en: "Now click “Write” twice.", zh_CN: "现在点击两次“写入”。"}
       - {when: "revision > mark", en: "Every follower received that write. Freeze or isolate a follower first, then write twice.", zh_CN: "每个跟随者都收到了这次写入。先冻结或隔离一个跟随者，再写两次。"}
       - {en: "Try cutting a link or freezing a node. Then write a key twice.", zh_CN: "可以切断链路，也可以冻结节点。然后写两次键。"}
-    solution: ["pause {slow}", "put a 5", "put a 6"]
+    solution: ["pause {slow}", "put a 7", "put a 8"]
     mistakes:
       - ["pause {slow}", "put a 5"]
       - ["kill {slow}", "put a 5", "put a 6", "start --node {slow}"]
       - ["transfer {slow}", "put a 5", "put a 6"]
     wait: "running + paused == 3 and revision > mark + 1 and ((in_touch(n1) < 3 and revision(n1) + 1 < revision) or (in_touch(n2) < 3 and revision(n2) + 1 < revision) or (in_touch(n3) < 3 and revision(n3) + 1 < revision))"
     say:
-      en: "To the leader, slow, frozen, isolated and crashed nodes all look the same: silent. A failure detector can only guess."
-      zh_CN: "变慢、冻结、断网、宕机：在领导者看来都是没有回音。故障检测器只能靠猜。"
+      en: "The leader sees only that a follower is silent, not whether it is slow, frozen, isolated or down. A failure detector can only guess."
+      zh_CN: "领导者只知道跟随者没有回音，不知道它是变慢、冻结、断网还是宕机。故障检测器只能靠猜。"
     header: [leader]
     term: {en: "failure detector", zh_CN: "故障检测器"}
     point: ["log"]
   - do: ["heal"]
 review:
-  - ask: {en: "A new leader doesn’t know where a follower’s log ends. How does it find out?", zh_CN: "新的领导者不知道跟随者的日志到哪里为止。它怎样弄清楚？"}
+  - ask: {en: "A process hasn’t responded for 10 s. Has it crashed?", zh_CN: "一个进程 10 秒没有回应。它宕机了吗？"}
     choices:
-      - {en: "It backs up until an AppendEntries is accepted.", zh_CN: "逐步回退，直到 AppendEntries 被接受。", right: true}
-      - {en: "It downloads and compares the follower’s log.", zh_CN: "下载跟随者的整份日志，再逐条比较。"}
-      - {en: "It inherits the old leader’s match indexes.", zh_CN: "向旧领导者询问，沿用它记下的匹配索引。", position: 2}
-    say: {en: "Each AppendEntries gives the index and term of the preceding entry. A follower without that entry rejects the message.", zh_CN: "每条 AppendEntries 都带着前一个条目的索引和任期；跟随者没有那个条目就会拒绝。"}
-    replay: 3
+      - {en: "It has, because no freeze lasts that long.", zh_CN: "宕机了，因为冻结不会这么久。"}
+      - {en: "We can’t tell, because a slow one is silent too.", zh_CN: "无法断定，因为很慢的进程也没有回音。", right: true}
+      - {en: "It hasn’t, if its connection is still open.", zh_CN: "没有宕机，只要连接还开着。", position: 1}
+    say: {en: "It could be slow, frozen or unreachable, and it could come back at any time.", zh_CN: "它可能很慢、被冻结或断开，随时可能回来。"}
   - ask: {en: "In a three-node cluster, one follower is down. Which clients notice?", zh_CN: "三个节点里有一个跟随者宕机了。哪些客户端会察觉？"}
     choices:
       - {en: "Those that were connected to that node", zh_CN: "正好连着那个节点的客户端", right: true}
@@ -92,8 +103,10 @@ review:
 plan:
   - {minutes: 5, en: "You were out sick for a week. How do you find out what you missed?", zh_CN: "你病了一周。怎样弄清错过了什么？"}
   - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}
-  - {minutes: 15, en: "Isolate one follower, write a key, transfer leadership to the other follower, then heal the network. Which messages are rejected, and by which node?", zh_CN: "断开一个跟随者，写一个键，把领导权移交给另一个跟随者，再修复网络：谁拒绝了什么？"}
+  - {minutes: 15, en: "Choose “Try it yourself”, and kill, freeze and isolate a follower in turn. On the timeline, compare how it comes back each time.", zh_CN: "选择“自己动手”，依次杀死、冻结和隔离一个跟随者。在时间轴上比较它每次是怎样回来的。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "A returning node brings its old data back into the cluster.", zh_CN: "回来的节点会把旧数据带进集群。"}
     right: {en: "The node returns as a follower, and any entries that conflict with the leader’s log are discarded.", zh_CN: "它只是跟随：与领导者日志不符的部分会被截掉。"}
+  - wrong: {en: "A timeout proves that a process has crashed.", zh_CN: "超时证明进程已经宕机。"}
+    right: {en: "A timeout only proves that no response arrived in time. The process may still be running.", zh_CN: "它只证明没有及时应答。进程可能仍在活动。"}

@@ -7,6 +7,7 @@ minutes: 8
 looks: cells
 # CheckQuorum is off because the old leader would otherwise step down while the class talks.
 cluster: {nodes: 3, check-quorum: off}
+rewindable: true
 steps:
   - wait: "calm"
     say:
@@ -21,33 +22,57 @@ steps:
       - {en: "Yes, if their requests cross in flight.", zh_CN: "会，如果两边的请求恰好同时发出。", right: "roles('leader') == 2 and term(a) == term(b)"}
       - {en: "No, each node has one vote per term.", zh_CN: "不会，每个节点每个任期只有一票。", right: "roles('leader') == 1", expected: true}
       - {en: "No, the higher node ID breaks the tie.", zh_CN: "不会，平票时 ID 较大的节点获胜。", position: 2}
-    do: ["kill {boss}", "campaign {a}", "campaign {b}"]
+    task:
+      en: "Crash the leader: click {boss} and choose “Kill”."
+      zh_CN: "让领导者宕机：点击 {boss}，选择“杀死”。"
+    next: {en: "Kill {boss}", zh_CN: "杀死 {boss}"}
+    solution: ["kill {boss}"]
+    done: "process(boss) == 'stopped'"
+    do: ["campaign {a}", "campaign {b}"]
     wait: "leader != '' and calm"
     say:
       en: "Election safety: each term has at most one leader. Here, {leader} won term {term(leader)}."
       zh_CN: "选举安全性：一个任期最多有一个领导者。这里 {leader} 赢得了任期 {term(leader)}。"
     header: [term, leader]
     term: {en: "Election safety", zh_CN: "选举安全性"}
-    point: ["votes"]
+    point: ["tally", "node {leader}"]
   - first: {en: "{boss} comes back.", zh_CN: "{boss} 回来了。"}
     do: ["start --node {boss}"]
     wait: "running == 3 and calm"
-  - remember: {old: "leader", c: "follower(1)", d: "follower(2)", place: "last(leader) + 1"}
-    ask: {en: "{old} is isolated and appends x = 3. The others elect a leader. Can two different entries at index {place} share a term?", zh_CN: "{old} 断了网，写入 x = 3。另外两个也选出领导者。索引 {place} 上会不会有两个任期相同的不同条目？"}
+  # {d}’s timer is frozen, so that the vote cannot split.
+  - remember: {old: "leader", c: "follower(1)", d: "follower(2)", place: "last(leader) + 1", then: "term"}
+    ask: {en: "{old}, the leader of term {then}, is isolated and appends x = 3. Which term will the others’ entry at that index have?", zh_CN: "任期 {then} 的领导者 {old} 被隔离后追加了 x = 3。另外两个节点在同一索引上的条目，任期会是多少？"}
+    pick: number
     choices:
-      - {en: "Yes, both leaders write at that index.", zh_CN: "会，两个领导者都往那里写。", right: "termat(old, place) == termat(leader, place)"}
-      - {en: "No, the two leaders have different terms.", zh_CN: "不会，两者的任期不同。", right: "termat(old, place) != termat(leader, place)", expected: true, position: 1}
-      - {en: "No, the new leader skips that index.", zh_CN: "不会，新领导者会跳过那个索引。"}
-    do: ["partition {old} {c},{d}", {background: "at {old} put x 3"}, {until: "leader != '' and leader != old and commit(leader) == last(leader)"}, "at {leader} put x 8"]
+      - {value: "{then}", right: "termat(leader, place) == then"}
+      - {value: "{then + 1}", right: "termat(leader, place) == then + 1", expected: true}
+      - {value: "{then + 2}", right: "termat(leader, place) == then + 2"}
+      - {en: "They skip that index", zh_CN: "它们会跳过这个索引"}
+    task:
+      en: "Cut off the leader: click {old} and choose “Isolate”."
+      zh_CN: "把领导者隔离：点击 {old}，选择“隔离”。"
+    next: {en: "Isolate {old}", zh_CN: "隔离 {old}"}
+    solution: ["partition {old}"]
+    done: "in_touch(old) == 1"
+    do:
+      - "hold {d} timers"
+      - {background: "at {old} put x 3"}
+      - {until: "leader != '' and leader != old and commit(leader) == last(leader)"}
+      - "hold '*' timers --off"
+      - "at {leader} put x 8"
     wait: "leader != '' and leader != old and commit(leader) >= entry(leader, 'put x = 8') and entry(leader, 'put x = 8') > 0 and entry(old, 'put x = 3') == place"
     say:
-      en: "Leader append-only: a leader never overwrites its own entries, so an index and a term together identify exactly one entry."
-      zh_CN: "领导者只追加：领导者从不替换自己的条目。所以索引加上任期，就能确定一个条目。"
+      en: "Leader append-only: while a node is the leader, it only adds entries. {old} keeps x = 3, which can be overwritten only after it steps down."
+      zh_CN: "领导者只追加：节点在担任领导者期间只会添加条目。{old} 还留着 x = 3，要等它下台，这个条目才会被覆盖。"
     term: {en: "Leader append-only", zh_CN: "领导者只追加"}
     show: {picture: "logs", entry: "place"}
     point: ["entry put x = 3", "entry put x = 8"]
-  - first: {en: "We heal the partition. Watch index {place} in {old}’s log.", zh_CN: "链路重新接上。注意 {old} 的索引 {place}。"}
-    do: ["heal"]
+  - task:
+      en: "Reconnect {old}, and watch index {place} in its log: click “Heal all”."
+      zh_CN: "让 {old} 重新连上，注意它日志里的索引 {place}：点击“全部修复”。"
+    next: {en: "Heal all", zh_CN: "全部修复"}
+    solution: ["heal"]
+    done: "cut_links == 0"
     wait: "running == 3 and calm and logs_with('put x = 3') == 0 and logs_with('put x = 8') == 3"
     say:
       en: "Log matching: if two logs share an entry, they also share all the entries before it. The conflicting entries were overwritten."
@@ -61,14 +86,20 @@ steps:
       - {en: "Yes, if it was lagging behind.", zh_CN: "会，如果它的日志比较落后。", right: "entry(leader, 'put x = 8') == 0"}
       - {en: "No, a node without it can’t win.", zh_CN: "不会，缺少它就无法当选。", right: "entry(leader, 'put x = 8') > 0", expected: true}
       - {en: "Yes, but it fetches x = 8 after winning.", zh_CN: "会，但它当选后会取回 x = 8。", position: 1}
-    do: ["hold {follower(1)} timers", "kill {now}"]  # so that the same node wins in every run
+    task:
+      en: "Crash the leader: click {now} and choose “Kill”."
+      zh_CN: "让领导者宕机：点击 {now}，选择“杀死”。"
+    next: {en: "Kill {now}", zh_CN: "杀死 {now}"}
+    solution: ["kill {now}"]
+    done: "process(now) == 'stopped'"
+    do: ["hold {follower(1)} timers"]
     wait: "leader != '' and leader != now"
     say:
-      en: "Leader completeness: a committed entry is in the log of every future leader. Sure enough, {leader} has x = 8."
-      zh_CN: "领导者完整性：已提交的条目，此后每个领导者的日志里都有。{leader} 也有 x = 8。"
+      en: "Leader completeness: a committed entry is in the log of every later leader. The new leader, {leader}, has x = 8."
+      zh_CN: "领导者完整性：已提交的条目，此后每个领导者的日志里都有。新领导者 {leader} 也有 x = 8。"
     header: [commit]
     term: {en: "Leader completeness", zh_CN: "领导者完整性"}
-    point: ["at {leader} entry put x = 8"]
+    point: ["at {leader} entry put x = 8", "node {leader}"]
   - first: {en: "{now} comes back. Then we read x from each node’s local store.", zh_CN: "{now} 回来了。然后分别向每个节点读它自己的 x。"}
     do: ["hold * timers --off", "start --node {now}", {until: "running == 3 and calm"}, "at n1 get x --serializable --client Alice as one", "at n2 get x --serializable --client Bob as two", "at n3 get x --serializable --client Carol as three"]
     show: {picture: "ring"}
@@ -108,7 +139,6 @@ review:
       - {en: "Leader append-only", zh_CN: "领导者只追加"}
       - {en: "Election safety", zh_CN: "选举安全性", position: 2}
     say: {en: "A leader that lacked a committed entry could overwrite it, so such a node must never be elected.", zh_CN: "缺少已提交条目的领导者可能把它覆盖掉，所以这样的节点绝不能当选。"}
-    replay: 1
   - ask: {en: "Can a follower’s store lag behind the leader’s?", zh_CN: "跟随者的存储可以落后吗？"}
     choices:
       - {en: "Yes, it applies the same entries later.", zh_CN: "可以，它只是晚一些应用相同的条目。", right: true}

@@ -4,14 +4,19 @@ title: {en: "A single-node HTTPS cluster", zh_CN: "单节点 HTTPS 集群"}
 about:
   en: "A single node uses TLS and requires its clients to identify themselves with certificates."
   zh_CN: "一个使用 TLS 的节点，并且要通过证书认识它的客户端。"
-minutes: 6
+minutes: 7
 looks: cells
 cluster: {nodes: 1, tls: mutual}
 steps:
   - wait: "calm"
     show: {disc: term}
-  - first: {en: "A client writes x = 1 over HTTPS and reads it back.", zh_CN: "一个客户端通过 HTTPS 写入 x = 1，再读出来。"}
-    do: ["at n1 put x 1", "at n1 get x as seen"]
+  - task:
+      en: "The Console has the client’s certificate. Type in the Console: etcdctl put x 1"
+      zh_CN: "控制台带着客户端证书。在控制台输入：etcdctl put x 1"
+    type: "etcdctl put x 1"
+    solution: ["at n1 put x 1"]
+    done: "value(n1, 'x') == '1'"
+    do: ["at n1 get x as seen"]
     wait: "seen == '1'"
     say:
       en: "The client read x = {seen}. With HTTPS, everything that the client and the node send each other is encrypted."
@@ -38,17 +43,26 @@ steps:
       - {en: "Yes, the node checks only the certificate.", zh_CN: "能，节点检查的只是证书。"}
       - {en: "No, they must prove they have the key.", zh_CN: "不能，握手时要证明自己持有私钥。", right: true, position: 1}
       - {en: "No, the node checks the client’s password.", zh_CN: "不能，节点还要检查密码。"}
-    # A certificate cannot be presented without its private key, so n1 sees a client with no certificate.
-    do: [{refused: "at n1 get x --no-certificate --client Bob as never"}]
+    do: [{refused: "at n1 get x --wrong-key --client Bob as never"}]
     say:
-      en: "The connection is rejected again. A certificate is public, but its private key is kept in a file that only the owner can read."
-      zh_CN: "和刚才一样被拒绝。证书是公开的，它的私钥却留在一个文件里，只有所有者可以读。"
+      en: "Bob has the certificate, but another private key, so he can’t complete the handshake. A certificate is public; its private key is secret."
+      zh_CN: "Bob 有这张证书，私钥却不对，所以完不成握手。证书是公开的，私钥才是秘密。"
     term: {en: "private key", zh_CN: "私钥"}
     point: ["at n1 connection Bob", "certificate client", "private-key"]
+  - ask: {en: "--cert-file turns on TLS for clients. Does it also protect the traffic between members?", zh_CN: "--cert-file 为客户端开启了 TLS。它也能保护成员之间的通信吗？"}
+    choices:
+      - {en: "Yes, the same flags cover both ports.", zh_CN: "能，同一组参数管两个端口。"}
+      - {en: "Yes, Raft signs each of its messages.", zh_CN: "能，Raft 会给每条消息签名。"}
+      - {en: "No, the peer port has its own flags.", zh_CN: "不能，peer 端口有自己的参数。", right: true}
+    do: ["at n1 get x as seen"]
+    say:
+      en: "Peer TLS is set up separately, with an https peer URL and its own certificate. With --peer-client-cert-auth, only members can connect."
+      zh_CN: "peer TLS 要单独配置：peer URL 用 https，还要有自己的证书。加上 --peer-client-cert-auth 之后，只有成员才能连上。"
+    point: ["at n1 flags listen-peer-urls peer-cert-file peer-client-cert-auth"]
   - remember: {before: "revision"}
     task:
-      en: "Copy the etcdctl command from the “Node” tab into a terminal, and write a key over HTTPS."
-      zh_CN: "把“节点”标签页里的 etcdctl 命令复制到终端，通过 HTTPS 写一个键。"
+      en: "Write another key over HTTPS. The “Node” tab has the etcdctl command for a terminal of your own."
+      zh_CN: "通过 HTTPS 再写一个键。“节点”标签页里有 etcdctl 命令，可以复制到你自己的终端。"
     hints:
       - {when: "revision > before", en: "That was a delete. Run the command with put KEY VALUE at the end.", zh_CN: "刚才是删除。请在命令末尾写上 put KEY VALUE。"}
       - {en: "The command passes three files, with --cacert, --cert and --key. You can also write the key from the app.", zh_CN: "这一行里有三个文件：--cacert、--cert 和 --key。在应用里写键也算。"}

@@ -4,9 +4,10 @@ title: {en: "The leader crashes", zh_CN: "领导者宕机"}
 about:
   en: "Learn which nodes can become the next leader, and why a committed write survives every change of leader."
   zh_CN: "谁可以接任？为什么换了领导者，已提交的写入也不会丢？"
-minutes: 7
+minutes: 9
 looks: cells
 cluster: {nodes: 3}
+rewindable: true
 steps:
   - wait: "calm"
     show: {disc: term}
@@ -23,35 +24,101 @@ steps:
     header: [commit]
     show: {picture: "logs", entry: "entry(boss, 'put x = 5')"}
     point: ["entry put x = 5"]
+  # {b}’s responses are delayed, so that there is time to hold {a}’s first append.
   - ask: {en: "{boss} crashes. {a} and {b} can still reach each other. Who becomes the next leader?", zh_CN: "{boss} 宕机了。{a} 和 {b} 可以互相联系。接下来谁当领导者？"}
+    pick: node
     choices:
-      - {en: "{a} is sure to win.", zh_CN: "当选的一定是 {a}。", right: "leader == a", expected: true}
-      - {en: "{b} is sure to win.", zh_CN: "当选的一定是 {b}。", right: "leader == b"}
-      - {en: "The first to ask wins.", zh_CN: "先请求的会当选。"}
-    do: ["kill {boss}"]
+      - {value: "{a}", right: "leader == a", expected: true}
+      - {value: "{b}", right: "leader == b"}
+      - {en: "Whichever times out first", zh_CN: "先超时的那个"}
+    task:
+      en: "Crash the leader: click {boss} and choose “Kill”."
+      zh_CN: "让领导者宕机：点击 {boss}，选择“杀死”。"
+    next: {en: "Kill {boss}", zh_CN: "杀死 {boss}"}
+    solution: ["kill {boss}"]
+    done: "process(boss) == 'stopped'"
+    do:
+      - "delay {b} {a} 3s"
+      - "timeout {b}"
+      - {until: "role(b) == 'pre-candidate'"}
+      - "timeout {a}"
+      - {until: "vote(b) == a"}
+      - "hold {a} {b}"
+      - {until: "leader == a"}
+      - "heal {b} {a} --one-way"
+      - "hold {b} {a}"
     wait: "process(boss) == 'stopped' and leader != '' and entry(leader, 'put x = 5') > 0"
     say:
-      en: "{leader} wins because it has x = 5. A node only votes for a candidate whose log is at least as up to date as its own."
-      zh_CN: "是 {leader}，因为它有 x = 5：候选人的日志至少要和自己的一样新，节点才投票给它。"
+      en: "{b} timed out first, but {leader} wins, because it has x = 5. A node only votes for a candidate whose log is at least as up to date as its own."
+      zh_CN: "{b} 先超时，当选的却是 {leader}，因为它有 x = 5：候选人的日志至少要和自己的一样新，节点才投票给它。"
     term: {en: "up to date", zh_CN: "一样新"}
-    show: {picture: ring, pause: on}
+    show: {picture: ring}
     point: ["at {b} comparison", "at {leader} entry put x = 5"]
-  - wait: "calm and entry(b, 'put x = 5') > 0"
+  - remember: {known: "last(b)"}
+    wait: "leader == a and last(a) > known + 1"
+    hold: timers
     say:
-      en: "{leader} has sent {b} the missing entries. x = 5 has outlived the leader that wrote it."
-      zh_CN: "{leader} 把 {b} 缺的都补上了：写入 x = 5 的领导者不在了，x = 5 还在。"
-    header: [leader]
-    point: ["at {b} entry put x = 5"]
-  - ask: {en: "{boss} comes back. Will it be the leader again?", zh_CN: "{boss} 回来了。它会重新当领导者吗？"}
+      en: "{a} doesn’t know where {b}’s log ends. It guesses that their logs are the same, and sends only its newest entry. This is a probe."
+      zh_CN: "{a} 不知道 {b} 的日志到哪里为止，就先假定两份日志相同，只发出最新的条目。这叫探测（probe）。"
+    term: {en: "probe", zh_CN: "探测"}
+    point: ["at {a} message append to {b}", "log {b}"]
+  - ask: {en: "The append also names the entry before the new one, which {b} lacks. What does {b} do?", zh_CN: "这条追加消息还注明了前一个条目，而 {b} 没有它。{b} 会怎么做？"}
     choices:
-      - {en: "Yes, it takes its old role back.", zh_CN: "会，它会恢复原来的身份。", right: "leader == boss"}
-      - {en: "No, it comes back as a follower.", zh_CN: "不会，它回来后是跟随者。", right: "role(boss) == 'follower' and leader != boss", expected: true}
-      - {en: "No, it rejoins as a new member.", zh_CN: "不会，它得作为新成员重新加入。"}
-    do: ["heal", "start --node {boss}"]
+      - {en: "It stores the entry and leaves a gap.", zh_CN: "存下新条目并留出空位。"}
+      - {en: "It waits for {boss} to fill the gap.", zh_CN: "等 {boss} 来补上空位。"}
+      - {en: "It rejects the append as a whole.", zh_CN: "拒绝整条追加消息。", right: "last(b) == known", expected: true}
+    task:
+      en: "Click {a}’s append, which is waiting on its way to {b}, and choose “Deliver”."
+      zh_CN: "{a} 的追加消息正停在去 {b} 的路上。点击它，选择“送达”。"
+    next: {en: "Deliver it to {b}", zh_CN: "送达 {b}"}
+    solution: ["hold {a} {b} --off"]
+    done: "leader(b) == a"
+    do: ["hold {a} {b} --off"]
+    wait: "leader(b) == a and last(b) == known"
+    hold: timers
+    say:
+      en: "{b} rejected the append, because a log never has gaps. Its rejection says where its own log ends."
+      zh_CN: "{b} 拒绝了这条追加消息，因为日志不能有空位。它在拒绝消息里说明了自己的日志到哪里为止。"
+    point: ["at {b} message append-rejected to {a}", "log {b}"]
+  - ask: {en: "{a} gets the rejection, and backs up. With which entry will its next append start?", zh_CN: "{a} 收到拒绝后会回退。它的下一条追加消息从哪个条目开始？"}
+    pick: entry
+    choices:
+      - {value: "{known - 1}"}
+      - {value: "{known}"}
+      - {value: "{known + 1}", right: "last(b) == last(a)", expected: true}
+      - {value: "{known + 2}"}
+    task:
+      en: "Click {b}’s rejection, which is waiting on its way to {a}, and choose “Deliver”."
+      zh_CN: "{b} 的拒绝消息正停在去 {a} 的路上。点击它，选择“送达”。"
+    next: {en: "Deliver it to {a}", zh_CN: "送达 {a}"}
+    solution: ["hold {b} {a} --off"]
+    done: "last(b) > known"
+    do: ["hold {b} {a} --off"]
+    wait: "calm and entry(b, 'put x = 5') > 0"
+    say:
+      en: "{a} backed up to index {known}, where the two logs agree, and sent everything after it. x = 5 has outlived the leader that wrote it."
+      zh_CN: "{a} 回退到两份日志一致的索引 {known}，再发出它后面的所有条目。写入 x = 5 的领导者不在了，x = 5 还在。"
+    header: [leader]
+    show: {picture: logs}
+    point: ["at {b} entry put x = 5"]
+  - ask: {en: "{boss} comes back. Who is the leader afterward?", zh_CN: "{boss} 回来了。之后谁是领导者？"}
+    pick: node
+    choices:
+      - {value: "{boss}", right: "leader == boss"}
+      - {value: "{a}", right: "leader == a", expected: true}
+      - {value: "{b}", right: "leader == b"}
+    task:
+      en: "Bring it back: click {boss} and choose “Start”."
+      zh_CN: "让它回来：点击 {boss}，选择“启动”。"
+    next: {en: "Start {boss}", zh_CN: "启动 {boss}"}
+    solution: ["start --node {boss}"]
+    done: "process(boss) == 'running'"
+    do: ["heal"]
     wait: "process(boss) == 'running' and calm"
     say:
-      en: "Every node starts up as a follower and remains a follower as long as heartbeats from {leader} keep arriving."
-      zh_CN: "和每个节点一样，它以跟随者的身份启动；{leader} 的心跳让它一直是跟随者。"
+      en: "Every node starts up as a follower. {boss} stays one as long as heartbeats from {leader} keep arriving."
+      zh_CN: "每个节点都以跟随者的身份启动。只要还能收到 {leader} 的心跳，{boss} 就一直是跟随者。"
+    show: {picture: ring}
     point: ["node {boss}", "at {leader} message heartbeat to {boss}"]
   - task:
       en: "Make {boss} the leader again."
@@ -85,7 +152,6 @@ review:
       - {en: "Its clients resend them after the election.", zh_CN: "选举之后客户端会重新发送这些条目。"}
       - {en: "Its voters send them along with their votes.", zh_CN: "投票的节点会把这些条目随选票发给它。", position: 1}
     say: {en: "The two majorities share a node, and that node won’t vote for a candidate that lacks those entries.", zh_CN: "两个多数派必有共同的节点，它不会投票给缺少这些条目的候选人。"}
-    replay: 3
   - ask: {en: "What does a client notice when the leader crashes?", zh_CN: "领导者宕机时，客户端会察觉到什么？"}
     choices:
       - {en: "Its writes stall until a new leader is elected.", zh_CN: "写入会停顿到选举结束。", right: true}

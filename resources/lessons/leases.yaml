@@ -2,8 +2,8 @@ place: 5.5
 number: 18
 title: {en: "Leases", zh_CN: "租约"}
 about:
-  en: "Keys disappear when no one renews their lease. This is how a cluster notices that a client is gone."
-  zh_CN: "没有人续约，键就消失：集群就这样察觉客户端已经离开。"
+  en: "A client can attach its keys to a lease. What happens to them when the client, or the leader, is gone?"
+  zh_CN: "客户端可以把键绑定在租约上。客户端或者领导者不在了，这些键会怎样？"
 minutes: 7
 cluster: {nodes: 3}
 steps:
@@ -19,7 +19,14 @@ steps:
     term: {en: "lease", zh_CN: "租约"}
     show: {select: "{leader}"}
     point: ["layer leases", "key worker/1"]
-  - first: {en: "The worker is still alive, so it renews its lease. Watch the countdown.", zh_CN: "工作进程还活着，所以它续约了。注意看倒计时。"}
+  - remember: {before: "revision"}
+    ask: {en: "The store is at revision {before}. What will its revision be after the worker renews its lease?", zh_CN: "存储现在是修订版本 {before}。工作进程续约之后，修订版本是多少？"}
+    pick: number
+    choices:
+      - {value: "{before}", right: "revision == before", expected: true}
+      - {value: "{before + 1}", right: "revision == before + 1"}
+      - {value: "{before + 2}", right: "revision == before + 2"}
+    first: {en: "The worker is still alive, so it renews its lease. Watch the countdown.", zh_CN: "工作进程还活着，所以它续约了。注意看倒计时。"}
     do: [{until: "left(lease) <= 3594"}, "at {leader} renew {lease}"]
     wait: "calm and left(lease) > 0"
     say:
@@ -32,7 +39,12 @@ steps:
       - {en: "It expires, because {boss} was timing it.", zh_CN: "会到期，因为计时的是 {boss}。", right: "leases(leader) == 0"}
       - {en: "It survives, and the next leader times it.", zh_CN: "会保留，改由新的领导者计时。", right: "leases(leader) == 1", expected: true}
       - {en: "It survives, but it can no longer expire.", zh_CN: "会保留，但再也不会到期。", position: 1}
-    do: ["kill {boss}"]
+    task:
+      en: "Crash the leader: click {boss} and choose “Kill”."
+      zh_CN: "让领导者宕机：点击 {boss}，选择“杀死”。"
+    next: {en: "Kill {boss}", zh_CN: "杀死 {boss}"}
+    solution: ["kill {boss}"]
+    done: "process(boss) == 'stopped'"
     wait: "leader != '' and leader != boss and left(lease) > 0 and exists(leader, 'worker/1')"
     say:
       en: "{leader} restarted the countdown from 3600 seconds plus one election timeout. A leader change extends a lease, but never cuts it short."
@@ -40,8 +52,13 @@ steps:
     header: [leader]
     show: {select: "{leader}"}
     point: ["layer leases", "node {leader}"]
-  - first: {en: "The worker shuts down cleanly and gives up its lease.", zh_CN: "工作进程正常退出，并交还租约。"}
-    do: ["revoke {lease}", "start --node {boss}"]
+  - task:
+      en: "The worker shuts down cleanly, and gives up its lease. Type in the Console: etcdctl lease revoke {lease}"
+      zh_CN: "工作进程正常退出，交还租约。在控制台输入：etcdctl lease revoke {lease}"
+    type: "etcdctl lease revoke {lease}"
+    solution: ["revoke {lease}"]
+    done: "leader != '' and leases(leader) == 0"
+    do: ["start --node {boss}"]
     wait: "leader != '' and leases(leader) == 0 and deleted(leader, 'worker/1') > 0"
     say:
       en: "The lease was revoked, and the key worker/1 was deleted along with it."
@@ -49,13 +66,17 @@ steps:
     term: {en: "revoked", zh_CN: "撤销"}
     show: {select: "{leader}"}
     point: ["key worker/1 deleted"]
-  - ask: {en: "Another worker, with a 5-second lease, crashes. Who deletes its key?", zh_CN: "另一个工作进程持有 5 秒的租约，却宕机了。谁来删除它的键？"}
+  - wait: "calm and running == 3"
+  - remember: {now: "leader", a: "follower(1)", b: "follower(2)"}
+    ask: {en: "Another worker writes a key through {a}, with a 5-second lease, and crashes. Which node decides to delete the key?", zh_CN: "另一个工作进程通过 {a} 写入一个键，租约是 5 秒，随后它宕机了。由哪个节点决定删除这个键？"}
+    pick: node
     choices:
-      - {en: "An operator, by hand", zh_CN: "运维人员，要手工删除", right: "deleted(leader, 'worker/2') == 0"}
-      - {en: "The leader, once the lease has expired", zh_CN: "领导者，在租约到期时", right: "deleted(leader, 'worker/2') > 0", expected: true}
-      - {en: "Its node, once the connection drops", zh_CN: "它连着的节点，在连接断开时"}
+      - {value: "{a}", right: "leader == a"}
+      - {value: "{now}", right: "leader == now", expected: true}
+      - {value: "{b}", right: "leader == b"}
+      - {en: "None, because an operator has to", zh_CN: "哪个都不会，要由运维人员删除"}
     first: {en: "The worker writes worker/2 with its lease, and never renews it.", zh_CN: "工作进程写入 worker/2 并绑定租约，之后再也不续约。"}
-    do: ["at {leader} grant 5 as short", "attach {short} worker/2 alive"]
+    do: ["at {a} grant 5 as short", "at {a} put worker/2 alive --lease {short}"]
     wait: "calm and leases(leader) == 0 and deleted(leader, 'worker/2') > 0"
     within: 60s
     say:
@@ -64,37 +85,39 @@ steps:
     term: {en: "expired", zh_CN: "到期"}
     show: {select: "{leader}", keys: [worker/2]}
     point: ["key worker/2 deleted", "entry lease revoke", "node {leader}"]
-  - remember: {mark: "revision"}
-    task:
-      en: "Grant a lease of your own in the “Leases” tab."
-      zh_CN: "在“租约”标签页中自己授予一个租约。"
+  - task:
+      en: "Create a key named temp that will disappear by itself."
+      zh_CN: "创建一个名为 temp 的键，让它到时候自己消失。"
     hints:
-      - {when: "revision > mark", en: "That changed a key, but no lease exists yet. In the “Leases” tab, choose “Grant a lease”.", zh_CN: "键变了，但还没有租约。请在“租约”标签页中选择“授予租约”。"}
-      - {en: "Enter a TTL in seconds, then choose “Grant a lease”.", zh_CN: "输入秒数，然后选择“授予租约”。"}
-    solution: ["grant --ttl 3600"]
+      - {when: "exists(leader, 'temp')", en: "temp has no lease, so it would stay forever. Write it again with --lease and the lease’s ID.", zh_CN: "temp 没有绑定租约，会一直留着。请加上 --lease 和租约的 ID，再写一次。"}
+      - {when: "leases(leader) > 0", en: "You have a lease. Now run etcdctl put temp 1 --lease=ID, with the ID that was printed.", zh_CN: "租约有了。现在用刚才输出的 ID 执行 etcdctl put temp 1 --lease=ID。"}
+      - {en: "Start with a lease: etcdctl lease grant 600", zh_CN: "先申请一个租约：etcdctl lease grant 600"}
+    solution: ["at {leader} grant 3600 as own", "attach {own} temp 1"]
     mistakes:
-      - ["put worker/3 alive"]
-    wait: "leader != '' and leases(leader) > 0"
+      - ["put temp 1"]
+      - ["grant --ttl 3600"]
+    done: "leader != '' and lease(leader, 'temp') != ''"
     say:
-      en: "A lease expires unless someone renews it. A service keeps renewing its lease to show that it is still alive."
-      zh_CN: "没有人续约，租约就会到期。服务靠不断续约来表明自己还在。"
-    show: {tab: "leases", layers: ["leases"], select: "{leader}"}
+      en: "temp lasts only as long as its lease. A service keeps renewing its lease to show that it is still alive."
+      zh_CN: "租约一结束，temp 就会消失。服务靠不断续约来表明自己还在。"
+    show: {tab: console, layers: [chart, leases], accent: leases, select: "{leader}"}
     point: ["layer leases"]
 review:
-  - ask: {en: "Who keeps track of a lease’s remaining time?", zh_CN: "谁来计算租约的时间？"}
+  - ask: {en: "Do the followers count a lease down too?", zh_CN: "跟随者也会给租约倒计时吗？"}
     choices:
-      - {en: "Each node on its own clock", zh_CN: "每个节点各自计时"}
-      - {en: "The leader on its own clock", zh_CN: "由领导者负责计时", right: true}
-      - {en: "The client that holds the lease", zh_CN: "由持有租约的客户端计时", position: 2}
+      - {en: "Yes, each deletes the keys on its own.", zh_CN: "会，各自到时间就删除键。"}
+      - {en: "No, they wait for the leader’s revocation.", zh_CN: "不会，它们等领导者来撤销。", right: true}
+      - {en: "No, they don’t know that the lease exists.", zh_CN: "不会，它们不知道有这个租约。"}
     say: {en: "The followers know about the lease, but they wait for the leader to revoke it through the log.", zh_CN: "跟随者知道有这个租约，但要等领导者通过日志撤销它。"}
-    replay: 2
   - ask: {en: "Is it safe for a worker to keep working after its lease expires?", zh_CN: "租约到期的工作进程可以继续工作吗？"}
     choices:
       - {en: "No, another worker may have taken over.", zh_CN: "不可以，别的进程可能已经接替了它。", right: true}
       - {en: "Yes, etcd usually stops it in time.", zh_CN: "可以，etcd 通常会及时叫停它。"}
       - {en: "Yes, it can usually renew the lease later.", zh_CN: "可以，事后通常还能补上续约。", position: 2}
-    say: {en: "Checking a clock isn’t enough, since the worker may be paused right after. Fence each write by making it conditional on the key’s revision.", zh_CN: "看时钟还不够，因为进程可能刚看完就被暂停。每次写入都要以它那个键的修订版本为条件，这叫做 fencing。"}
-    replay: 6
+    say:
+      en: "A clock check isn’t enough, since the worker may be paused right after it. Fence each write: make it conditional on the create revision of the lock’s key."
+      zh_CN: "看时钟还不够，因为进程可能刚看完就被暂停。每次写入都要以锁的那个键的 create revision 为条件，这叫做 fencing。"
+    replay: 7
   - ask: {en: "Ten keys are attached to one lease. How many renewals does it take to keep them all?", zh_CN: "十个键挂在一个租约上。需要续约几次？"}
     choices:
       - {en: "One renewal for the lease", zh_CN: "给租约续约一次", right: true}

@@ -17,20 +17,37 @@ steps:
     wait: "commit(n1) >= entry(n1, 'put x = 1') and disks_with('put x = 1') == 1"
     say:
       en: "n2 acknowledges x = 1, so n1 counts two replicas and reports success to the client. In fact, x = 1 is on only one disk."
-      zh_CN: "n2 确认了：n1 算作两块磁盘，告诉客户端“已写入”。可是只有一块磁盘存了 x = 1。"
+      zh_CN: "n2 确认了，n1 以为已有两份落盘，就告诉客户端写入成功。其实只有一块磁盘存了 x = 1。"
     point: ["entry put x = 1", "client Alice"]
-  - ask: {en: "n2 loses power and restarts. Can n3, which doesn’t have x = 1, be elected?", zh_CN: "n2 断电后重新启动。没有 x = 1 的 n3 能当选吗？"}
+  - ask: {en: "n2 loses power and restarts. How many logs will still have x = 1?", zh_CN: "n2 断电后重新启动。还有几份日志里有 x = 1？"}
+    pick: number
     choices:
-      - {en: "No, n1 has committed x = 1.", zh_CN: "不能，n1 已经提交了 x = 1。", right: "role(n3) != 'leader'"}
-      - {en: "Yes, n2 no longer has x = 1.", zh_CN: "能，n2 那里也没有 x = 1 了。", right: "role(n3) == 'leader'", expected: true}
-      - {en: "No, n2 remembers acknowledging x = 1.", zh_CN: "不能，n2 记得确认过 x = 1。", position: 1}
-    do: ["play lost-write as light"]
-    wait: "role(n3) == 'leader' and logs_with('put x = 1') == 1 and light == 'leaders-have-all'"
+      - {value: "0", right: "logs_with('put x = 1') == 0"}
+      - {value: "1", right: "logs_with('put x = 1') == 1", expected: true}
+      - {value: "2", right: "logs_with('put x = 1') == 2"}
+    do: ["play lost-write 6"]
+    wait: "process(n2) == 'running' and entry(n2, 'put x = 1') == 0"
     say:
-      en: "n3 is elected without x = 1 and will overwrite it on n1. That write had been acknowledged, so a safety check turns red."
-      zh_CN: "n3 当选了，它没有 x = 1，还会把 n1 上的那份覆盖掉。对客户端的承诺落空，一项安全检查变红了。"
+      en: "n2 had x = 1 only in memory, so the entry is gone. Only n1 still has it."
+      zh_CN: "x = 1 只在 n2 的内存里，所以断电后就没了。现在只有 n1 还有它。"
+    point: ["entry put x = 1"]
+  - task:
+      en: "Lose the acknowledged write: get a node elected that lacks x = 1. To deliver a message, click it."
+      zh_CN: "让得到确认的写入丢失：选出一个没有 x = 1 的领导者。点击一条消息，就可以送达它。"
+    hints:
+      - {when: "logs_with('put x = 1') > 1", en: "A majority has x = 1 again, so it can’t be lost. Click “Reset this step”.", zh_CN: "多数派又有了 x = 1，它丢不了了。请点击“重置这一步”。"}
+      - {en: "Choose “Time out now” for n3. Which node would vote for it?", zh_CN: "对 n3 选择“立即超时”。哪个节点会投给它？"}
+    solution: ["play lost-write"]
+    mistakes:
+      - ["timeout n3"]
+      - ["timeout n3", "hold n3 n1 --off", "hold n1 n3 --off"]
+    done: "leader != '' and entry(leader, 'put x = 1') == 0"
+    wait: "leader != '' and entry(leader, 'put x = 1') == 0"
+    say:
+      en: "{leader} is elected without x = 1 and will overwrite it on n1. That write had been acknowledged, so a safety check turns red."
+      zh_CN: "{leader} 当选了，它没有 x = 1，还会把 n1 上的那份覆盖掉。这次写入已经得到确认，所以一项安全检查变红了。"
     header: [checks]
-    point: ["log n3", "client Alice", "checks"]
+    point: ["log {leader}", "client Alice", "checks"]
   - first: {en: "Now we restore the rule and replay the same steps on fresh nodes.", zh_CN: "现在恢复这条规则，换一批新节点，重放同样的步骤。"}
     do: ["play lost-write 4 --with-rule"]
     wait: "logs_with('put x = 1') == 2 and commit(n1) < entry(n1, 'put x = 1')"
@@ -58,7 +75,6 @@ review:
     say:
       en: "An unacknowledged write may or may not survive."
       zh_CN: "没有得到应答的写入，可能留下，也可能消失。"
-    replay: 5
   - ask: {en: "What does the rule cost?", zh_CN: "这条规则的代价是什么？"}
     choices:
       - {en: "Each write waits for fsync on a majority.", zh_CN: "每次写入都要等多数派完成 fsync。", right: true}
@@ -67,7 +83,7 @@ review:
     say:
       en: "That’s why etcd needs fast disks."
       zh_CN: "所以 etcd 需要快速的磁盘。"
-    replay: 4
+    replay: 5
   - ask: {en: "A disk reports that data is durable when it has only been cached. Is the cluster safe?", zh_CN: "数据只在缓存里，磁盘却说已经存好。集群还安全吗？"}
     choices:
       - {en: "Yes, the other nodes still have copies.", zh_CN: "安全，其他节点上总还有副本。"}

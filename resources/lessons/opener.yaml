@@ -40,11 +40,11 @@ steps:
       zh_CN: "n2 和 n3 进入新的任期，也换上了它的颜色。它们都投给 n1。"
     point: ["at n2 votes", "at n3 votes"]
   - do: ["heal"]
-    hold: timers
     wait: "leader == n1 and calm"
+    hold: timers
     say:
-      en: "n1 wins a majority and becomes leader. From now on, every write goes through it."
-      zh_CN: "n1 得到多数票，成为领导者。从现在起，所有写入都经过它。"
+      en: "n1 wins a majority and becomes leader. n2 and n3 are its followers. Every write goes through n1."
+      zh_CN: "n1 得到多数票，成为领导者，n2 和 n3 是它的跟随者。所有写入都经过 n1。"
     header: [leader]
     term: {en: "leader", zh_CN: "领导者"}
     point: ["node n1"]
@@ -87,24 +87,35 @@ steps:
     term: {en: "majority", zh_CN: "多数派"}
     point: ["client Alice"]
   - do: ["heal"]
+    wait: "entry(n3, 'put x = 8') > 0 and applied(n2) == applied(n1) and calm"
     hold: timers
-    wait: "entry(n3, 'put x = 8') > 0 and calm"
     say:
-      en: "The others catch up, and x is now 8 on all three servers."
-      zh_CN: "其他服务器跟上来：现在三台服务器上的 x 都是 8。"
+      en: "The leader tells its followers that x = 8 is committed. They apply it, and x is 8 on all three servers."
+      zh_CN: "领导者告诉跟随者 x = 8 已经提交。它们随即应用这次写入，三台服务器上的 x 都是 8。"
     point: ["entry put x = 8"]
-  - do: ["kill n1"]
+  # PreVote is on by default, so free play shows it in every election.
+  - task:
+      en: "Now it’s your turn. Crash the leader: click n1 and choose “Kill”."
+      zh_CN: "轮到你了。让领导者宕机：点击 n1，选择“杀死”。"
+    next: {en: "Kill n1", zh_CN: "杀死 n1"}
+    solution: ["kill n1"]
+    done: "process(n1) == 'stopped'"
+    do: ["protocol --pre-vote on", "hold n2 n3", "hold n2 timers --off", {until: "role(n2) == 'pre-candidate'"}, "hold n2 timers"]
+    wait: "role(n2) == 'pre-candidate'"
     hold: timers
-    wait: "process(n1) == 'stopped'"
     say:
-      en: "Then the leader crashes. For the moment, no one can write."
-      zh_CN: "然后领导者宕机了。现在谁也不能写入。"
-    point: ["node n1"]
-  - wait: "leader != '' and calm"
+      en: "The heartbeats stop, and n2’s timer runs out. It first asks whether it could win. This poll is a pre-vote."
+      zh_CN: "心跳停了，n2 的计时器走完。它先问一问自己能否当选，这叫预投票（pre-vote）。"
+    term: {en: "pre-vote", zh_CN: "预投票"}
+    point: ["node n2"]
+  - do: ["heal"]
+    wait: "leader == n2 and calm"
+    hold: timers
     say:
-      en: "The heartbeats stop, so another timer runs out. A new leader is elected in a new term, with a new color."
-      zh_CN: "心跳停了，又一个计时器走完。新的任期选出了新的领导者，颜色也跟着变了。"
-    point: ["node {leader}"]
+      en: "n2 wins a new term, with a new color. Like every new leader, it first appends an empty entry, a no-op."
+      zh_CN: "n2 赢得了新的任期，颜色也变了。和每个新领导者一样，它先追加一个空条目（no-op）。"
+    term: {en: "no-op", zh_CN: "空条目"}
+    point: ["log n2", "node n2"]
   - do: ["at {leader} get x as seen"]
     wait: "seen == '8' and calm"
     say:

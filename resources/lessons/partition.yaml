@@ -7,8 +7,10 @@ about:
 minutes: 10
 looks: cells
 cluster: {nodes: 5}
+rewindable: true
 steps:
   - wait: "calm"
+    hold: timers
   # x = 3 must reach {boss} while it is still the leader. A node without a leader would keep the request and forward it
   # once the partition heals.
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)", old: "term"}
@@ -17,21 +19,25 @@ steps:
       - {en: "The side with the leader", zh_CN: "有领导者的那一边", right: "leader == boss"}
       - {en: "The side with three nodes", zh_CN: "有三个节点的那一边", right: "leader == b or leader == c or leader == d", expected: true}
       - {en: "Each side on its own", zh_CN: "两边各自都能提交"}
+    task:
+      en: "Split the network: click “Partition”, and draw a line that separates {boss} and {a} from the other three."
+      zh_CN: "把网络分开：点击“分区”，划一条线，把 {boss} 和 {a} 与另外三个节点隔开。"
+    next: {en: "Split off {boss} and {a}", zh_CN: "隔开 {boss} 和 {a}"}
+    solution: ["partition {boss},{a} {b},{c},{d}"]
+    done: "in_touch(boss) == 2 and in_touch(a) == 2"
     do:
-      - "hold '*' timers"
-      - "partition {boss},{a} {b},{c},{d}"
       - {background: "at {boss} put x 3"}
       - {until: "disks_with('put x = 3') == 2"}
       - "hold '*' timers --off"
       - {until: "leader != '' and term > old and role(boss) != 'leader' and commit(leader) == last(leader)"}
       - "hold '*' timers"
     wait: "leader != '' and term > old and role(boss) != 'leader' and commit(leader) == last(leader)"
-    show: {disc: term}
     hold: timers
     say:
       en: "The other three elected {leader}. {boss} could no longer reach a quorum, so it stepped down. This is called CheckQuorum."
       zh_CN: "另一边的三个节点选出了 {leader}。{boss} 收不到多数派的消息，就自己下台：这就是 CheckQuorum。"
     term: {en: "CheckQuorum", zh_CN: "CheckQuorum"}
+    show: {disc: term}
     point: ["node {leader}", "node {boss}"]
   - remember: {now: "leader"}
     first:
@@ -47,13 +53,18 @@ steps:
     header: [commit]
     point: ["entry put x = 3", "entry put x = 8"]
   - remember: {since: "term(a)"}
-    ask: {en: "{a} hasn’t heard from a leader in a long time. What does it do?", zh_CN: "{a} 太久没有领导者的消息了。它会做什么？"}
+    ask: {en: "{a} is in term {since}, and its timer runs out. Which term will it be in afterward?", zh_CN: "{a} 现在处于任期 {since}，它的计时器走完了。之后它的任期是多少？"}
+    pick: number
     choices:
-      - {en: "It starts one new term after another.", zh_CN: "一个接一个地开始新的任期。", right: "term(a) > since"}
-      - {en: "It polls the others in its current term.", zh_CN: "保持任期不变并试探能否当选。", right: "term(a) == since", expected: true}
-      - {en: "It makes itself the leader of its own side.", zh_CN: "自己当上这一边的领导者。"}
-    do: ["campaign {a}"]
-    show: {disc: term}
+      - {value: "{since}", right: "term(a) == since", expected: true}
+      - {value: "{since + 1}", right: "term(a) == since + 1"}
+      - {value: "{since + 2}", right: "term(a) == since + 2"}
+    task:
+      en: "Make its timer run out: click {a} and choose “Time out now”."
+      zh_CN: "让它的计时器到期：点击 {a}，选择“立即超时”。"
+    next: {en: "Time out {a}", zh_CN: "让 {a} 超时"}
+    solution: ["timeout {a}"]
+    done: "role(a) == 'pre-candidate' and votes(a) == 2"
     wait: "role(a) == 'pre-candidate' and term(a) == since and votes(a) == 2"
     hold: timers
     say:
@@ -61,36 +72,56 @@ steps:
       zh_CN: "有了 PreVote，节点开始新任期之前会先问一声。这一边只有两票，所以任期不变。"
     header: [term]
     term: {en: "PreVote", zh_CN: "PreVote"}
+    show: {disc: term}
     point: ["tally", "terms", "node {a}"]
-  - first: {en: "Now we heal the partition. Watch x = 3.", zh_CN: "现在修复网络分区。注意 x = 3。"}
-    do: ["heal"]
+  - ask: {en: "The partition heals. What will x be on {boss}?", zh_CN: "网络分区修复之后，{boss} 上的 x 会是多少？"}
+    pick: number
+    choices:
+      - {value: "3", right: "value(boss, 'x') == '3'"}
+      - {value: "8", right: "value(boss, 'x') == '8'", expected: true}
+      - {en: "The two writes are merged", zh_CN: "两次写入会合并"}
+    task:
+      en: "Heal the partition, and watch x = 3: click “Heal all”."
+      zh_CN: "修复网络分区，注意看 x = 3：点击“全部修复”。"
+    next: {en: "Heal all", zh_CN: "全部修复"}
+    solution: ["heal"]
+    done: "cut_links == 0"
     wait: "calm and logs_with('put x = 8') == 5 and logs_with('put x = 3') == 0"
-    show: {disc: value}
     say:
       en: "{boss} and {a} now follow {leader}, whose log has overwritten x = 3. That write was never acknowledged, and x is 8 everywhere."
       zh_CN: "{boss} 和 {a} 跟随了 {leader}，x = 3 被它的日志覆盖。这次写入从未得到确认，现在各处的 x 都是 8。"
+    show: {disc: value}
     point: ["entry put x = 3", "client Alice"]
   - do: ["protocol --pre-vote off --check-quorum off"]
     say:
-      en: "We have turned off PreVote and CheckQuorum, as in Figure 2 of the Raft paper. Next we’ll isolate one node."
-      zh_CN: "现在 PreVote 和 CheckQuorum 都关掉了，就像 Raft 论文的图 2 那样。接下来断开一个节点。"
+      en: "We have turned off PreVote and CheckQuorum, as in Figure 2 of the Raft paper."
+      zh_CN: "现在 PreVote 和 CheckQuorum 都关掉了，就像 Raft 论文的图 2 那样。"
     point: ["flags pre-vote check-quorum"]
   - remember: {lone: "follower", steady: "leader", then: "term"}
-    first: {en: "We isolate {lone} from all the other nodes. Watch its term.", zh_CN: "{lone} 与其他节点都断开了。注意它的任期。"}
-    do: ["partition {lone}"]
-    show: {disc: term}
+    task:
+      en: "Cut off a follower, and watch its term: click {lone} and choose “Isolate”."
+      zh_CN: "隔离一个跟随者，注意它的任期：点击 {lone}，选择“隔离”。"
+    next: {en: "Isolate {lone}", zh_CN: "隔离 {lone}"}
+    solution: ["partition {lone}"]
+    done: "in_touch(lone) == 1"
     wait: "term(lone) > then + 1"
     hold: timers
     say:
       en: "On its own, {lone} starts one election after another. It has reached term {term(lone)}, while the others are still in term {then}."
       zh_CN: "孤立的 {lone} 一次次开始新任期：它已经到了任期 {term(lone)}，其他节点还在任期 {then}。"
+    show: {disc: term}
     point: ["terms", "node {lone}"]
   - ask: {en: "{lone} reconnects with its higher term. What happens to {steady}?", zh_CN: "{lone} 带着很高的任期回来。这对 {steady} 有什么影响？"}
     choices:
       - {en: "It stays leader and ignores {lone}’s term.", zh_CN: "它继续领导，不理会 {lone} 的任期。", right: "term == then"}
       - {en: "It steps down and adopts {lone}’s term.", zh_CN: "它下台，并改用 {lone} 的任期。", right: "term > then", expected: true, position: 1}
       - {en: "It stays leader and lowers {lone}’s term.", zh_CN: "它继续领导，让 {lone} 降回原任期。", position: 2}
-    do: ["heal"]
+    task:
+      en: "Reconnect {lone}: click “Heal all”."
+      zh_CN: "让 {lone} 重新连上：点击“全部修复”。"
+    next: {en: "Heal all", zh_CN: "全部修复"}
+    solution: ["heal"]
+    done: "cut_links == 0"
     wait: "calm and running == 5 and term(lone) == term(steady) and term > then and logs_with('put x = 3') == 0"
     say:
       en: "The higher term forced {steady}, the healthy leader of term {then}, to step down, and caused a needless election. PreVote prevents this."

@@ -2,8 +2,8 @@ place: 6.1
 number: 21
 title: {en: "The quota alarm", zh_CN: "配额告警"}
 about:
-  en: "The store is full and rejects writes. Recovery takes four steps: delete keys, compact, defragment and disarm the alarm."
-  zh_CN: "存储满了，拒绝写入。四步让它恢复：删除键、压缩、整理碎片、解除告警。"
+  en: "The store fills up. What still works, and what does it take to recover?"
+  zh_CN: "存储写满了。哪些操作还能用？怎样才能恢复？"
 minutes: 7
 cluster: {nodes: 1, quota: 8388608}
 steps:
@@ -18,11 +18,13 @@ steps:
     header: []
     term: {en: "quota", zh_CN: "配额"}
     point: ["layer size"]
-  - ask: {en: "A client writes 11 MiB more. What does the node do?", zh_CN: "客户端还要写入 11 MiB。节点会怎么做？"}
+  - ask: {en: "A client tries to write 11 MiB more. About how many MiB will the file have afterward?", zh_CN: "客户端还想再写入 11 MiB。之后文件大约有多少 MiB？"}
+    pick: number
     choices:
-      - {en: "It deletes the oldest keys.", zh_CN: "删除最旧的键来腾出空间。"}
-      - {en: "It starts rejecting writes.", zh_CN: "开始拒绝新的写入。", right: "alarms == 1", expected: true, position: 1}
-      - {en: "It grows and slows down.", zh_CN: "继续变大并且越来越慢。", right: "alarms == 0"}
+      - {value: "0"}
+      - {value: "1"}
+      - {value: "8", right: "alarms == 1", expected: true}
+      - {value: "12"}
     do: [{refused: "at n1 fill more/ 600 20000"}]
     wait: "alarms == 1 and saved(n1) == applied(n1)"
     say:
@@ -37,10 +39,11 @@ steps:
       en: "Even that write is rejected. Reads and deletes still work."
       zh_CN: "这么小的写入也被拒绝了。读取和删除不受影响。"
     point: ["client Alice", "client Bob"]
+  # This first rebuilds the full store, in case the student has deleted data/ or disarmed the alarm.
   - remember: {mark: "revision"}
     task:
-      en: "Free up space. Delete the more/ folder in the “Keys” tab, then compact and defragment in the “Storage” tab."
-      zh_CN: "腾出空间：先在“键”标签页中删除 more/ 文件夹，再到“空间”标签页压缩并整理碎片。"
+      en: "The keys under more/ aren’t needed. Shrink the file to under 2 MiB, and keep data/. Leave the alarm alone for now."
+      zh_CN: "more/ 下的键没有用。保留 data/，把文件缩小到 2 MiB 以下。先不要动告警。"
     hints:
       - {when: "db_used(n1) <= 1000000", en: "You also deleted keys under data/, which we still need. Choose “Show me” to write them again and free up the space.", zh_CN: "data/ 下的键还有用，却也被删除了。请选择“演示给我看”，重新写入它们并腾出空间。"}
       - {when: "alarms == 0", en: "You disarmed the alarm too early, and the lesson still needs it. Choose “Show me” to raise it again and free up the space.", zh_CN: "告警解除得太早了，本课还要用到它。请选择“演示给我看”，重新触发告警并腾出空间。"}
@@ -48,7 +51,6 @@ steps:
       - {en: "Deleted keys take up space until you compact. In the “Storage” tab, choose “Compact…”.", zh_CN: "删除的键在压缩之前仍然占用空间。请在“空间”标签页中选择“压缩…”。", when: "keys_under(n1, 'more/') == 0"}
       - {when: "revision > mark", en: "The more/ folder still has keys. Select the whole folder in the “Keys” tab and delete it.", zh_CN: "more/ 文件夹里还有键。请在“键”标签页中选中整个文件夹并删除。"}
       - {en: "Select the more/ folder in the “Keys” tab to delete all its keys at once.", zh_CN: "在“键”标签页中选中 more/ 文件夹，就能一次删除其中所有的键。"}
-    # This first rebuilds the full store, in case the student has deleted data/ or disarmed the alarm.
     solution: ["delete-keys 'data/*'", "delete-keys 'more/*'", "compact", "defragment n1", "disarm", "at n1 fill data/ 50 20000",
                {refused: "at n1 fill more/ 600 20000"}, "delete-keys 'more/*'", "compact", "defragment n1"]
     mistakes:
@@ -75,8 +77,13 @@ steps:
       zh_CN: "写入又被拒绝了。告警会一直保持到运维人员解除它，这样存储写满的事就不会没人发现。"
     term: {en: "disarms", zh_CN: "解除"}
     point: ["client Alice"]
-  - first: {en: "We disarm the alarm, and the client tries x = 1 again.", zh_CN: "我们解除告警，客户端再试一次 x = 1。"}
-    do: ["disarm", "at n1 put x 1"]
+  - task:
+      en: "Clear the alarm, so that the client can try again. Type in the Console: etcdctl alarm disarm"
+      zh_CN: "解除告警，让客户端再试一次。在控制台输入：etcdctl alarm disarm"
+    type: "etcdctl alarm disarm"
+    solution: ["disarm"]
+    done: "alarms == 0"
+    do: ["at n1 put x 1"]
     wait: "alarms == 0 and value(n1, 'x') == '1'"
     say:
       en: "The write x = 1 succeeds. Next time, compact before the store fills up."
@@ -102,7 +109,6 @@ review:
       - {en: "Adding more nodes to the cluster", zh_CN: "给集群添加更多的节点"}
       - {en: "Overwriting the existing keys", zh_CN: "只覆盖已有的键而不新建"}
     say: {en: "Set --auto-compaction-retention, because even an overwrite adds a version. More nodes don’t help, because each stores all the data.", zh_CN: "请设置 --auto-compaction-retention，因为覆盖已有的键也会多出一个版本。每个节点都存全部内容，增加节点没有用。"}
-    replay: 3
 plan:
   - {minutes: 5, en: "When a mailbox fills up, who notices, and when?", zh_CN: "邮箱满了。谁会发现，什么时候？"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}

@@ -9,23 +9,35 @@ steps:
   - do: ["play read-from-yesterday 0"]
     wait: "leader == n1"
     say:
-      en: "We have removed one rule: here, any node that believes it is the leader serves reads immediately."
-      zh_CN: "这三个节点少了一条规则：谁自认为是领导者，就立刻应答读请求。"
+      en: "We have disabled the rule that a leader checks with a majority before it serves a read."
+      zh_CN: "我们关掉了一条规则：领导者应答读请求之前，本来要先向多数派确认。"
     header: [leader]
     point: ["flags missing-rule"]
   - first: {en: "No messages reach n1. n2 is elected, and a client writes x = 1 to it.", zh_CN: "消息都到不了 n1。n2 当选，一个客户端在 n2 写入 x = 1。"}
     do: ["play read-from-yesterday 8"]
     wait: "revision(n2) == 2 and role(n1) == 'leader'"
     say:
-      en: "x = 1 is committed and acknowledged. n1 has heard none of this and still believes it is the leader."
-      zh_CN: "x = 1 已经提交，客户端也知道了。n1 什么也没听说，仍以为自己是领导者。"
+      en: "n2 has committed x = 1 and acknowledged it. n1 still believes that it is the leader, and its log lacks the write."
+      zh_CN: "n2 提交了 x = 1，并告诉了客户端。n1 仍以为自己是领导者，它的日志里没有这次写入。"
     header: [commit]
-    point: ["client Alice", "node n1"]
-  - ask: {en: "The same client reads x from n1. What does it get?", zh_CN: "同一个客户端向 n1 读 x。它会得到什么？"}
+    point: ["entry put x = 1", "client Alice", "node n1"]
+  - ask: {en: "Which node would tell a client that x doesn’t exist?", zh_CN: "哪个节点会告诉客户端 x 不存在？"}
+    pick: node
     choices:
-      - {en: "The committed value of x", zh_CN: "x 已经提交的值", right: "light == ''"}
-      - {en: "A reply that x doesn’t exist", zh_CN: "“x 不存在”的应答", right: "light != ''", expected: true, position: 1}
-      - {en: "A redirect to the leader n2", zh_CN: "转向领导者 n2 的重定向"}
+      - {value: "n1", right: "light != ''", expected: true}
+      - {value: "n2"}
+      - {value: "n3"}
+      - {en: "None of them", zh_CN: "哪个都不会"}
+    task:
+      en: "Get a client to miss x = 1, although that write has been acknowledged."
+      zh_CN: "x = 1 已经得到确认。想办法让一个客户端读不到它。"
+    hints:
+      - {when: "role(n1) != 'leader'", en: "n1 has stepped down, so it no longer serves reads. Click “Reset this step”.", zh_CN: "n1 已经下台，不会再直接应答读请求。请点击“重置这一步”。"}
+      - {en: "Click a node and choose “Send request”.", zh_CN: "点击一个节点，选择“发送请求”。"}
+    solution: ["at n1 get x as missed"]
+    mistakes:
+      - ["at n2 get x --serializable as seen"]
+    done: "read_result(n1, 'x') == 'absent'"
     do: ["play read-from-yesterday as light"]
     wait: "light == 'reads-are-current'"
     say:
@@ -48,9 +60,10 @@ steps:
     do: ["play read-from-yesterday --with-rule as light"]
     wait: "light == '' and revision(n1) == 1"
     say:
-      en: "n1 sends heartbeats and responds only if a quorum confirms its leadership (ReadIndex). It won’t risk returning stale data."
-      zh_CN: "n1 发出心跳，多数派确认之后才会应答（ReadIndex）。宁可不应答，也不给旧的应答。"
-    point: ["at n1 message heartbeat", "client Alice"]
+      en: "n1 sends heartbeats, and responds only once a quorum has confirmed that it still leads (ReadIndex). So the client waits."
+      zh_CN: "n1 发出心跳，等多数派确认它仍是领导者之后才应答（ReadIndex）。所以客户端还在等。"
+    show: {picture: logs}
+    point: ["client Alice", "at n1 message heartbeat"]
 review:
   - ask: {en: "Does this kind of read add an entry to the log?", zh_CN: "这样的读请求会往日志里写条目吗？"}
     choices:
@@ -60,12 +73,11 @@ review:
     say:
       en: "A linearizable read costs a network round trip, but no disk write."
       zh_CN: "线性一致读需要一次网络往返，但不用写磁盘。"
-    replay: 5
   - ask: {en: "Suppose a leader that loses its quorum steps down after a timeout. Is that enough to prevent stale reads?", zh_CN: "失去多数派的领导者超时后就下台，这样够不够防止陈旧读？"}
     choices:
       - {en: "Yes, it steps down before anyone is elected.", zh_CN: "够，它总会在别人当选之前下台。"}
       - {en: "No, a new leader may be elected before it notices.", zh_CN: "不够，它察觉之前别人可能已经当选。", right: true}
-      - {en: "Yes, as long as the clocks show the same time.", zh_CN: "够，各节点的时钟是一致的。"}
+      - {en: "Yes, because the nodes’ clocks usually agree.", zh_CN: "够，各节点的时钟通常是一致的。"}
     say:
       en: "A frozen leader can’t tell how much time has passed, so it may serve a stale read as soon as it resumes."
       zh_CN: "冻结过的领导者不知道自己停了多久，一醒来就可能返回旧数据。"

@@ -8,14 +8,22 @@ minutes: 8
 # CheckQuorum is off because it would make the stale leader step down, leaving nothing to show.
 looks: cells
 cluster: {nodes: 3, check-quorum: off}
+rewindable: true
 steps:
   - wait: "calm"
-  - do: ["put x old"]
-    wait: "calm"
+  # {b}’s timer is frozen, so that the same node wins in every run.
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
-    first: {en: "All three nodes have x = old. Now we partition {boss} from {a} and {b}.", zh_CN: "三个节点都有 x = old。现在把 {boss} 与 {a}、{b} 断开。"}
+    do: ["put x old", {until: "calm"}, "hold {b} timers"]
+    wait: "calm"
+  - task:
+      en: "All three nodes have x = old. Cut off the leader: click {boss} and choose “Isolate”."
+      zh_CN: "三个节点都有 x = old。把领导者隔离：点击 {boss}，选择“隔离”。"
+    next: {en: "Isolate {boss}", zh_CN: "隔离 {boss}"}
+    solution: ["partition {boss}"]
+    done: "in_touch(boss) == 1"
+    do: ["hold {b} timers"]
     wait: "commit(a) >= entry(boss, 'put x = old') and commit(b) >= entry(boss, 'put x = old')"
-    do: ["hold {b} timers", "partition {boss} {a},{b}"]  # so that the same node wins in every run
+    hold: timers
     say:
       en: "{a} and {b} will elect a new leader, and {boss} has no way of finding out."
       zh_CN: "{a} 和 {b} 会选出新的领导者，却没有人能通知 {boss}。"
@@ -32,12 +40,21 @@ steps:
     header: [term]
     term: {en: "stale leader", zh_CN: "过时的领导者"}
     point: ["node {boss}", "node {now}", "entry put x = new"]
-  - ask: {en: "A client sends {boss} a serializable read, which just returns the node’s local value of x. What does it get?", zh_CN: "客户端向 {boss} 发出可串行化读（serializable），直接读它本地的 x。会得到什么？"}
+  - ask: {en: "A serializable read returns the node’s local value at once. Which node would return x = old?", zh_CN: "可串行化读（serializable）直接返回节点本地的值。哪个节点会返回 x = old？"}
+    pick: node
     choices:
-      - {en: "The value “old”", zh_CN: "旧的值 old", right: "seen == 'old'", expected: true}
-      - {en: "The value “new”", zh_CN: "新的值 new", right: "seen == 'new'"}
-      - {en: "A timeout error", zh_CN: "超时错误", position: 2}
-    do: ["at {boss} get x --serializable as seen"]
+      - {value: "{boss}", right: "value(boss, 'x') == 'old'", expected: true}
+      - {value: "{a}", right: "value(a, 'x') == 'old'"}
+      - {value: "{b}", right: "value(b, 'x') == 'old'"}
+      - {en: "None of them", zh_CN: "哪个都不会"}
+    task:
+      en: "Read from the stale leader: click {boss} and choose “Send request” → “Read here (serializable)”."
+      zh_CN: "向过时的领导者读取：点击 {boss}，选择“发送请求”→“从此节点读取（可串行化）”。"
+    next: {en: "Read from {boss}", zh_CN: "向 {boss} 读取"}
+    solution: ["at {boss} get x --serializable as tried"]
+    done: "read_result(boss, 'x') == 'found'"
+    do: ["at {boss} get x --serializable --client Alice as seen"]
+    wait: "seen == 'old' and value(b, 'x') == 'new'"
     say:
       en: "The client gets “{seen}”, a stale read. Reading from a node’s local store is fast, but the data may be out of date."
       zh_CN: "“{seen}”是陈旧读：很快，直接来自这个节点自己的存储，但可能已经过时。"
@@ -54,10 +71,13 @@ steps:
       zh_CN: "读取得不到应答，因为先要由多数派确认 {boss} 仍是领导者（ReadIndex）。"
     term: {en: "ReadIndex", zh_CN: "ReadIndex"}
     point: ["client Bob"]
-  - first: {en: "We heal the partition, and a client reads from {boss} again.", zh_CN: "链路重新接上。然后客户端再向 {boss} 读一次。"}
-    do: ["heal"]
-    wait: "calm"
-  - do: ["at {boss} get x --client Bob as fresh"]
+  - task:
+      en: "Reconnect {boss}, so that a client can try again: click “Heal all”."
+      zh_CN: "让 {boss} 重新连上，好让客户端再读一次：点击“全部修复”。"
+    next: {en: "Heal all", zh_CN: "全部修复"}
+    solution: ["heal"]
+    done: "cut_links == 0"
+    do: [{until: "calm"}, "at {boss} get x --client Bob as fresh"]
     wait: "fresh == 'new' and role(boss) == 'follower'"
     say:
       en: "{boss} is a follower now. It checked with the leader before returning “{fresh}”, which makes this read linearizable."
@@ -66,8 +86,8 @@ steps:
     point: ["client Bob", "at {boss} message read-index"]
   - remember: {lead: "leader", other: "follower"}
     task:
-      en: "Create another stale leader by isolating {lead} from the other nodes."
-      zh_CN: "再造一个过时的领导者：把 {lead} 与其他所有节点断开。"
+      en: "Make two nodes believe that they are the leader at the same time, while all three keep running."
+      zh_CN: "让两个节点同时以为自己是领导者，而且三个节点都要保持运行。"
     hints:
       - {when: "running < 3", en: "Use only partitions, and keep all three nodes running. Choose “Start” or “Resume” from the menu of any node that is down.", zh_CN: "三个节点都要在运行，只切断链路：在缺席节点的菜单里选择“启动”或“解冻”。"}
       - {when: "in_touch < majority or (in_touch(lead) == 2)", en: "{lead} must be on its own, and the other two must stay connected. Press H to heal the links, and try again.", zh_CN: "{lead} 要单独在一边，另外两个要保持连通。按 H 修复链路，再试一次。"}
@@ -81,8 +101,8 @@ steps:
     say:
       en: "Two nodes believe they are the leader, but {leader} has the higher term. With CheckQuorum on, the other would have stepped down."
       zh_CN: "有两个节点都以为自己是领导者，{leader} 的任期更高。如果打开了 CheckQuorum，另一个会自己下台。"
-    point: ["node {leader}"]
     show: {disc: term}
+    point: ["node {leader}"]
 review:
   - ask: {en: "What does linearizability guarantee?", zh_CN: "“线性一致”承诺了什么？"}
     choices:
@@ -103,7 +123,6 @@ review:
       - {en: "No, it has to be ordered like a write.", zh_CN: "不可以，它要和写入一样排序。"}
       - {en: "No, it needs an empty entry of its own.", zh_CN: "不可以，每次读都要一个空条目。", position: 1}
     say: {en: "The leader records its commit index, confirms its leadership with a quorum, and serves the read once that index is applied.", zh_CN: "领导者记下提交索引，由多数派确认它仍是领导者；等到应用了这个索引，再应答读取。"}
-    replay: 9
 plan:
   - {minutes: 5, en: "Someone hands you yesterday’s newspaper and says it’s today’s. How could you tell?", zh_CN: "你在昨天的报纸上读“今天”的新闻。怎样才能发现？"}
   - {minutes: 20, en: "Run the lesson. Pause when there are two leaders, and let students work out which one can commit.", zh_CN: "上这一课。在出现两个领导者时停下：让学生找出谁能提交。"}

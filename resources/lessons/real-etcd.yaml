@@ -46,11 +46,12 @@ steps:
       zh_CN: "三个里有两个就是多数派，所以两个集群都提交了 x = 8。被隔离的 n1 上，x 还是 5。"
     header: [commit]
     point: ["node n1"]
-  - ask: {en: "We heal both partitions. What happens to etcd’s n1?", zh_CN: "修复两边的网络分区。etcd 的 n1 会怎样？"}
+  - ask: {en: "We heal both partitions. What will x be on etcd’s n1?", zh_CN: "修复两边的网络分区。etcd 的 n1 上，x 会是多少？"}
+    pick: number
     choices:
-      - {en: "It follows the new leader and gets x = 8.", zh_CN: "跟随新领导者并得到 x = 8。", right: "logs_with('put x = 8') == 3", expected: true}
-      - {en: "It keeps x = 5 until it is restarted.", zh_CN: "在重启之前一直保留 x = 5。", right: "logs_with('put x = 8') < 3"}
-      - {en: "It takes over again and restores x = 5.", zh_CN: "重新当上领导者并恢复 x = 5。", position: 2}
+      - {value: "8", right: "logs_with('put x = 8') == 3", expected: true}
+      - {value: "5"}
+      - {en: "n1 rejects reads until it is restarted", zh_CN: "n1 在重启之前拒绝读取"}
     do: ["heal"]
     wait: "calm and logs_with('put x = 8') == 3"
     within: 60s
@@ -72,7 +73,6 @@ review:
       - {en: "It no longer heard from a quorum.", zh_CN: "它收不到多数派的应答了。", right: true}
       - {en: "Its term reached a fixed time limit.", zh_CN: "它的任期到了固定的时限。"}
     say: {en: "No message could reach n1. With CheckQuorum, a leader that can’t reach a quorum steps down by itself.", zh_CN: "任何消息都到不了 n1。有了 CheckQuorum，联系不上多数派的领导者会自己下台。"}
-    replay: 4
   - ask: {en: "Why are etcd’s election timers not drawn?", zh_CN: "为什么没有画出 etcd 的选举计时器？"}
     choices:
       - {en: "etcd holds elections without any timers.", zh_CN: "etcd 的选举不使用计时器。"}

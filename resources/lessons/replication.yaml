@@ -8,6 +8,7 @@ minutes: 9
 looks: cells
 # CheckQuorum is off because the leader would otherwise step down while the class talks. A later lesson covers it.
 cluster: {nodes: 5, check-quorum: off}
+rewindable: true
 steps:
   - wait: "calm"
     say:
@@ -16,9 +17,19 @@ steps:
     header: [leader]
     point: ["log"]
     show: {picture: logs, disc: term}
-  - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)"}
-    first: {en: "A client writes x = 1.", zh_CN: "一个客户端写入 x = 1。"}
-    do: ["put x 1"]
+  - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)", top: "last(leader)"}
+    ask: {en: "A client is about to write x = 1. Which index will the write get in the logs?", zh_CN: "一个客户端马上要写入 x = 1。这次写入在日志里的索引会是多少？"}
+    pick: number
+    choices:
+      - {value: "1", right: "entry(boss, 'put x = 1') == 1"}
+      - {value: "{top}", right: "entry(boss, 'put x = 1') == top"}
+      - {value: "{top + 1}", right: "entry(boss, 'put x = 1') == top + 1", expected: true}
+    task:
+      en: "You are the client. Type in the Console: etcdctl put x 1"
+      zh_CN: "你来当客户端。在控制台输入：etcdctl put x 1"
+    type: "etcdctl put x 1"
+    solution: ["put x 1"]
+    done: "entry(boss, 'put x = 1') > 0"
     wait: "entry(boss, 'put x = 1') > 0 and calm"
     say:
       en: "x = 1 is now an entry in the log. Its index is its position, and its term identifies the leader that created it."
@@ -27,35 +38,70 @@ steps:
     term: {en: "entry", zh_CN: "条目"}
     show: {picture: "logs", entry: "entry(boss, 'put x = 1')"}
     point: ["entry put x = 1"]
-  # From here on, {c} hears nothing from {boss}. The timers are frozen, so it does not start an election.
+  # From here on, the timers are frozen, so the nodes that hear nothing from {boss} start no election.
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)"}
-    first:
-      en: "{d} crashes and {b} is isolated. A client writes x = 5, and we hold all messages from {boss} to {c}."
-      zh_CN: "{d} 宕机，{b} 断网。一个客户端写入 x = 5，而 {boss} 发给 {c} 的消息被暂扣。"
-    do: ["hold '*' timers", "kill {d}", "partition {b}", "hold {boss} {c}", {background: "at {boss} put x 5"}]
+    first: {en: "{d} crashes and {b} freezes. A client writes x = 5, and we hold some of {boss}’s messages.", zh_CN: "{d} 宕机，{b} 冻结。一个客户端写入 x = 5，我们暂扣 {boss} 发出的部分消息。"}
+    do:
+      - "hold '*' timers"
+      - "kill {d}"
+      - "hold {boss} {b}"
+      - "hold {boss} {c}"
+      - "pause {b}"
+      - {background: "at {boss} put x 5"}
+      - {until: "entry(boss, 'put x = 5') > 0 and match(a) >= entry(boss, 'put x = 5')"}
+      - "hold {boss} {a}"
     wait: "disks_with('put x = 5') == 2 and entry(a, 'put x = 5') > 0 and commit(boss) < entry(boss, 'put x = 5')"
     hold: timers
     say:
-      en: "The AppendEntries message carrying x = 5 has reached {a}, but the one to {c} is held. Only two of the five disks have the entry."
-      zh_CN: "带着 x = 5 的 AppendEntries 消息已经到了 {a}，发给 {c} 的那条被暂扣：五块磁盘里，只有两块存下了它。"
+      en: "The AppendEntries message carrying x = 5 has reached {a}, but two others are held. Only two of the five disks have the entry."
+      zh_CN: "带着 x = 5 的 AppendEntries 消息已经到了 {a}，另外两条被暂扣。五块磁盘里，只有两块存下了它。"
     term: {en: "AppendEntries", zh_CN: "AppendEntries"}
-    show: {picture: "ring", select: "{c}", entry: "entry(boss, 'put x = 5')"}
-    point: ["entry put x = 5", "at {boss} message append to {c}"]
-  - ask: {en: "We deliver the held message to {c}. What happens to x = 5?", zh_CN: "暂扣的消息送到 {c}。x = 5 会怎样？"}
+    show: {picture: ring}
+    point: ["entry put x = 5"]
+  - ask: {en: "Which held message would get x = 5 committed if it arrived now?", zh_CN: "哪一条暂扣的消息现在送达，就能让 x = 5 提交？"}
+    pick: message
     choices:
-      - {en: "It is committed, because 3 of 5 have it.", zh_CN: "会提交，因为五个里有三个存下了。", right: "entry(boss, 'put x = 5') > 0 and commit(boss) >= entry(boss, 'put x = 5')", expected: true}
-      - {en: "It waits, because all five must have it.", zh_CN: "会等待，因为五个节点都要存下它。", right: "commit(boss) < entry(boss, 'put x = 5')"}
-      - {en: "It is undone, because {b} and {d} lack it.", zh_CN: "会撤回，因为 {b} 和 {d} 收不到它。", right: "entry(boss, 'put x = 5') == 0"}
+      - {value: "{boss} to {b}"}
+      - {value: "{boss} to {c}", right: "commit(boss) >= entry(boss, 'put x = 5')", expected: true}
+      - {en: "Neither, because all five disks are needed", zh_CN: "哪条都不行，五块磁盘都要存下它"}
+    task:
+      en: "Click the append that carries x = 5, which is waiting on its way to {c}, and choose “Deliver”."
+      zh_CN: "带着 x = 5 的追加消息正停在去 {c} 的路上。点击它，选择“送达”。"
+    next: {en: "Deliver it to {c}", zh_CN: "送达 {c}"}
+    solution: ["hold {boss} {c} --off"]
+    done: "entry(c, 'put x = 5') > 0"
     do: ["hold {boss} {c} --off"]
-    wait: "commit(boss) >= entry(boss, 'put x = 5') and durable(c) >= entry(boss, 'put x = 5') and waiting == 0 and disks_with('put x = 5') == 3"
+    wait: "commit(boss) >= entry(boss, 'put x = 5') and commit(c) >= entry(boss, 'put x = 5') and waiting == 0 and disks_with('put x = 5') == 3"
     hold: timers
     say:
       en: "Three out of five is a quorum, so the entry is committed. The leader advances its commit index and responds to the client."
       zh_CN: "五个里有三个，就是多数派：条目已提交。领导者推进提交索引（commit index），并答复客户端。"
     header: [commit]
     term: {en: "committed", zh_CN: "已提交"}
+    show: {picture: ring}
     point: ["entry put x = 5", "client Alice"]
+  - ask: {en: "One node has x = 5 on disk, but doesn’t know yet that it is committed. Which one?", zh_CN: "有一个节点存下了 x = 5，却还不知道它已经提交。是哪一个？"}
+    pick: node
+    choices:
+      - {value: "{boss}", right: "entry(boss, 'put x = 5') > commit(boss)"}
+      - {value: "{a}", right: "entry(a, 'put x = 5') > commit(a)", expected: true}
+      - {value: "{b}", right: "entry(b, 'put x = 5') > commit(b)"}
+      - {value: "{c}", right: "entry(c, 'put x = 5') > commit(c)"}
+    wait: "commit(a) < entry(a, 'put x = 5')"
+    hold: timers
+    say:
+      en: "{a}’s cell is still only outlined. A follower can’t count the other disks, so it has to be told, and we are holding {boss}’s messages to {a}."
+      zh_CN: "{a} 的格子还是空心的。跟随者数不了别人的磁盘，只能等通知，而 {boss} 发给 {a} 的消息被我们暂扣了。"
     show: {picture: logs}
+    point: ["at {a} entry put x = 5"]
+  - first: {en: "We let {boss}’s messages reach {a}.", zh_CN: "我们让 {boss} 的消息送到 {a}。"}
+    do: ["hold {boss} {a} --off"]
+    wait: "applied(a) >= entry(a, 'put x = 5')"
+    hold: timers
+    say:
+      en: "Appends and heartbeats carry the leader’s commit index. That’s how {a} has learned that x = 5 is committed."
+      zh_CN: "追加消息和心跳都带着领导者的提交索引。{a} 就是这样得知 x = 5 已经提交的。"
+    point: ["at {a} entry put x = 5"]
   - first: {en: "A client reads x from {boss}.", zh_CN: "一个客户端向 {boss} 读 x。"}
     do: ["at {boss} get x as seen"]
     wait: "seen == '5'"
@@ -66,12 +112,18 @@ steps:
     term: {en: "applied", zh_CN: "应用"}
     point: ["client Alice"]
     show: {picture: ring}
-  - ask: {en: "We reconnect {b} and restart {d}. Does an operator need to copy the entry to them?", zh_CN: "{b} 重新连上，{d} 重新启动。需要有人把条目复制给它们吗？"}
+  - ask: {en: "{b} resumes and {d} restarts. Does an operator need to copy the entry to them?", zh_CN: "{b} 解冻，{d} 重新启动。需要有人把条目复制给它们吗？"}
     choices:
       - {en: "Yes, the leader doesn’t resend entries.", zh_CN: "需要，领导者不会重发条目。"}
-      - {en: "No, the leader sends all that they lack.", zh_CN: "不需要，领导者会补发缺少的条目。", right: "last(d) == last(leader)"}
+      - {en: "No, the leader sends all that they lack.", zh_CN: "不需要，领导者会补发缺少的条目。", right: "last(d) == last(leader)", expected: true}
       - {en: "No, they fetch it from the nearest follower.", zh_CN: "不需要，它们会向别的跟随者索取。"}
-    do: ["heal", "start --node {d}"]
+    task:
+      en: "Bring it back: click {d} and choose “Start”."
+      zh_CN: "让它回来：点击 {d}，选择“启动”。"
+    next: {en: "Start {d}", zh_CN: "启动 {d}"}
+    solution: ["start --node {d}"]
+    done: "process(d) == 'running'"
+    do: ["heal", "resume {b}", {until: "running == 5 and calm"}]
     wait: "running == 5 and calm and logs_with('put x = 5') == 5"
     say:
       en: "{leader} sent them everything they missed, and all five logs are identical again."
@@ -80,10 +132,10 @@ steps:
     point: ["entry put x = 5"]
   - remember: {a: "follower(1)", b: "follower(2)", c: "follower(3)", mark: "revision"}
     task:
-      en: "Stop or isolate so many followers that nothing can be committed. Then write a key, and watch the write hang."
-      zh_CN: "停掉或断开几个跟随者，直到什么都无法提交。然后写一个键，看这次写入怎样卡住。"
+      en: "Make a write hang, so that it can’t be committed."
+      zh_CN: "让一次写入卡住，无法提交。"
     hints:
-      - {when: "in_touch < majority", en: "Too few nodes are left to commit anything. Now press C to open the Faults panel, and write a key.", zh_CN: "剩下的节点已经提交不了任何内容。现在写一个键：按 C 打开故障面板。"}
+      - {when: "in_touch < majority", en: "Too few nodes are left to commit anything. Now click “Write”.", zh_CN: "剩下的节点已经提交不了任何内容。现在点击“写入”。"}
       - {when: "revision > mark", en: "That write was committed, because three nodes could still store it. Take out another follower, then write again.", zh_CN: "这次写入提交了，因为仍有三个节点能存下它。再去掉一个跟随者，然后重新写入。"}
       - {en: "Three of the five nodes must store a write before it is committed.", zh_CN: "五个里要有三个存下它。"}
       - {en: "Choose “Freeze” from the menus of three followers, then write a key.", zh_CN: "在三个跟随者的菜单里选择“冻结”，然后写一个键。"}
@@ -103,7 +155,6 @@ review:
       - {en: "The voters’, including the leader’s", zh_CN: "投票成员的，包括领导者", right: true}
       - {en: "The members’, including the learners’", zh_CN: "所有成员的，包括学习者", position: 1}
     say: {en: "The leader counts itself too, but only once the entry is on its own disk.", zh_CN: "领导者自己的磁盘存下条目之后，它才把自己算进去。"}
-    replay: 4
   - ask: {en: "A client gets no response to a write. What can it conclude?", zh_CN: "客户端的写入没有收到应答。它能得出什么结论？"}
     choices:
       - {en: "The write has been rolled back.", zh_CN: "这次写入已经被撤回。"}
@@ -115,7 +166,9 @@ review:
       - {en: "Committed, but not yet applied", zh_CN: "已经提交，但还没有应用"}
       - {en: "Stored, but not yet committed", zh_CN: "已经存下，但还没有提交", right: true}
       - {en: "Applied, but not yet committed", zh_CN: "已经应用，但还没有提交", position: 2}
-    say: {en: "If the next leader doesn’t have the entry, it will be overwritten.", zh_CN: "下一个领导者如果没有它，就会把它替换掉。"}
+    say:
+      en: "If the next leader doesn’t have the entry, it may be overwritten."
+      zh_CN: "下一个领导者如果没有它，它就可能被覆盖。"
 plan:
   - {minutes: 5, en: "Ask the class when an email counts as sent: when it’s written, when it’s handed off, or when it’s read?", zh_CN: "提问：邮件什么时候算发出？写好时、交出时，还是被读到时？"}
   - {minutes: 20, en: "Run the lesson. Before each reveal, have students vote, discuss for two minutes, and vote again.", zh_CN: "上这一课。先投票，讨论两分钟，再投一次，然后揭晓。"}

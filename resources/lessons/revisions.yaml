@@ -1,54 +1,86 @@
 place: 5.1
 number: 15
-title: {en: "Revisions: nothing is overwritten", zh_CN: "修订版本：旧值不会被覆盖"}
+title: {en: "Revisions", zh_CN: "修订版本"}
 about:
-  en: "The store keeps every version of a key, each tagged with an ever-increasing revision number. What does that number count?"
-  zh_CN: "键的每个版本都会保存，并带着一个只增不减的编号：修订版本（revision）。这个编号是怎样计数的？"
-minutes: 7
+  en: "Every change to the store gets a number, its revision. What does that number count, and what can you do with it?"
+  zh_CN: "存储的每次变更都有一个编号，叫修订版本（revision）。它是怎样计数的？又有什么用？"
+minutes: 8
 cluster: {nodes: 3}
 steps:
   - wait: "calm"
     show: {picture: "store", layers: ["chart"], accent: "chart"}
-  - first: {en: "A client writes x = a to the empty store.", zh_CN: "一个客户端向空的存储写入 x = a。"}
-    do: ["put x a"]
-    wait: "calm and revision == 2"
+  - task:
+      en: "The store is empty. Type in the Console: etcdctl put x a"
+      zh_CN: "存储还是空的。在控制台输入：etcdctl put x a"
+    type: "etcdctl put x a"
+    solution: ["put x a"]
+    done: "leader != '' and value(leader, 'x') == 'a'"
+    wait: "calm"
     say:
-      en: "x = a is the first change. An empty store starts at revision 1, so this write creates revision 2."
-      zh_CN: "x = a 是第一次变更。空的存储处于修订版本（revision）1，所以这次写入产生了修订版本 2。"
+      en: "An empty store starts at revision 1, and x = a has created revision {revision}."
+      zh_CN: "空的存储处于修订版本（revision）1，而 x = a 产生了修订版本 {revision}。"
     header: [revision]
     term: {en: "revision", zh_CN: "修订版本"}
     point: ["key x = a"]
   - remember: {then: "revision"}
     ask: {en: "A client writes x = b and then y = 1. What will the store’s revision be?", zh_CN: "客户端先写入 x = b，再写入 y = 1。存储的修订版本会是多少？"}
+    pick: number
     choices:
-      - {en: "{then + 1}, because each key has its own counter.", zh_CN: "{then + 1}，因为每个键各有一个计数器。", right: "revision == then + 1"}
-      - {en: "{then + 2}, because all keys share one counter.", zh_CN: "{then + 2}，因为所有键共用一个计数器。", right: "revision == then + 2", expected: true}
-      - {en: "{then + 1}, because only a new key is counted.", zh_CN: "{then + 1}，因为只有新建的键才计数。", position: 1}
+      - {value: "{then}", right: "revision == then"}
+      - {value: "{then + 1}", right: "revision == then + 1"}
+      - {value: "{then + 2}", right: "revision == then + 2", expected: true}
     do: ["put x b", "put y 1"]
     wait: "calm and revision > then + 1"
     say:
       en: "It’s {revision}. The revision is a single counter for the whole store, like the page numbers in a diary."
-      zh_CN: "是 {revision}。修订版本是整个存储共用的计数器，每次变更加 1，就像日记的页码。"
+      zh_CN: "是 {revision}。修订版本是整个存储共用的一个计数器，就像日记的页码。"
     point: ["key y = 1"]
   - ask: {en: "x used to be “a” and is now “b”. Can a client still read the old value?", zh_CN: "x 以前是 a，现在是 b。客户端还能读到 a 吗？"}
     choices:
       - {en: "No, the new value has replaced it.", zh_CN: "不能，新值已经覆盖了它。", right: "seen == 'b'"}
       - {en: "Yes, by reading at revision {then}.", zh_CN: "能，指定修订版本 {then} 就行。", right: "seen == 'a'", expected: true}
       - {en: "Yes, by reading from a follower.", zh_CN: "能，改从跟随者读取就行。"}
+    task:
+      en: "Try it. Type in the Console: etcdctl get x --rev={then}"
+      zh_CN: "试试看。在控制台输入：etcdctl get x --rev={then}"
+    type: "etcdctl get x --rev={then}"
+    solution: ["at {leader} get x --revision {then} as tried"]
+    done: "read_revision(n1, 'x') == then or read_revision(n2, 'x') == then or read_revision(n3, 'x') == then"
     do: ["at {leader} get x --revision {then} as seen"]
     wait: "seen == 'a'"
     say:
       en: "The read at revision {then} returns “{seen}”. Every version of a key (v1, v2 and so on) is kept until the store is compacted."
       zh_CN: "键的每个版本（version）都会保留到存储被压缩为止，图中记作 v1、v2。所以在修订版本 {then} 读到的是 {seen}。"
     term: {en: "version", zh_CN: "版本"}
-    show: {layers: ["chart", "versions", "read"], accent: "read", pending: "get x --rev={then}", select: "{leader}"}
+    show: {layers: ["chart", "versions", "read"], accent: "read", select: "{leader}"}
     point: ["key x = a", "layer read"]
-  - remember: {before: "revision"}
-    ask: {en: "One transaction writes x and y. How much does the revision increase?", zh_CN: "一个事务同时写入 x 和 y。修订版本会增加多少？"}
+  - remember: {born: "create_revision(leader, 'x')", changed_at: "mod_revision(leader, 'x')", writes: "version(leader, 'x')"}
+    ask: {en: "A key’s mod_revision is the revision of its last write. What is the mod_revision of x?", zh_CN: "键的 mod_revision 是它最后一次被写入时的修订版本。x 的 mod_revision 是多少？"}
+    pick: number
     choices:
-      - {en: "By one, for the whole transaction.", zh_CN: "增加 1，整个事务算一次。", right: "revision == before + 1", expected: true}
-      - {en: "By two, one for each of the keys.", zh_CN: "增加 2，每个键各算一次。", right: "revision == before + 2"}
-      - {en: "By three, for two writes and a commit.", zh_CN: "增加 3，提交也算一次。", position: 2}
+      - {value: "1", right: "mod_revision(leader, 'x') == 1"}
+      - {value: "{then}", right: "mod_revision(leader, 'x') == then"}
+      - {value: "{then + 1}", right: "mod_revision(leader, 'x') == then + 1", expected: true}
+      - {value: "{then + 2}", right: "mod_revision(leader, 'x') == then + 2"}
+    task:
+      en: "Ask for all the fields. Type in the Console: etcdctl get x -w=json"
+      zh_CN: "看看所有字段。在控制台输入：etcdctl get x -w=json"
+    type: "etcdctl get x -w=json"
+    solution: ["at {leader} get x as latest"]
+    done: "(read_result(n1, 'x') == 'found' and read_revision(n1, 'x') == 0) or (read_result(n2, 'x') == 'found' and read_revision(n2, 'x') == 0) or (read_result(n3, 'x') == 'found' and read_revision(n3, 'x') == 0)"
+    wait: "calm"
+    say:
+      en: "x has create_revision {born}, mod_revision {changed_at} and version {writes}. The header has the store’s revision. JSON shows keys and values in base64."
+      zh_CN: "x 的 create_revision 是 {born}，mod_revision 是 {changed_at}，version 是 {writes}。header 里是存储的修订版本。键和值用 base64 表示。"
+    show: {layers: [chart, versions], accent: versions}
+    point: ["key x = b"]
+  - remember: {before: "revision"}
+    ask: {en: "The store is at revision {before}. One transaction writes x and y. What will the revision be?", zh_CN: "存储现在是修订版本 {before}。一个事务同时写入 x 和 y。修订版本会变成多少？"}
+    pick: number
+    choices:
+      - {value: "{before + 1}", right: "revision == before + 1", expected: true}
+      - {value: "{before + 2}", right: "revision == before + 2"}
+      - {value: "{before + 3}", right: "revision == before + 3"}
     do: ["at {leader} txn x=c y=2 as done"]
     wait: "calm and revision > before"
     say:
@@ -59,27 +91,29 @@ steps:
     point: ["key x = c", "key y = 2"]
   - remember: {mark: "revision"}
     task:
-      en: "Delete x in the “Keys” tab, and watch what happens to its history."
-      zh_CN: "在“键”标签页中删除 x，看看它的历史有什么变化。"
+      en: "This is the Keys workspace. Select x to see its versions. Then get x back to version 1."
+      zh_CN: "这是键工作区。选中 x，看看它的各个版本。然后想办法让 x 回到版本 1。"
     hints:
-      - {en: "You deleted y, but the task is to delete only x. Write y = 2 again, and make sure that x is deleted.", zh_CN: "y 被删掉了，而任务是只删除 x。请重新写入 y = 2，并确保 x 已删除。", when: "leader != '' and not exists(leader, 'y')"}
-      - {when: "mod_revision(leader, 'x') > mark", en: "You changed the value of x, but the key still exists. Select x, then choose “Delete”.", zh_CN: "x 的值变了，但这个键还在。请选中 x，再选择“删除”。"}
-      - {en: "Select x in the “Keys” tab, then choose “Delete”.", zh_CN: "在“键”标签页中选中 x，再选择“删除”。"}
-    solution: ["del x"]
+      - {when: "leader != '' and not exists(leader, 'x')", en: "x is gone. Now create it again with “New key…”.", zh_CN: "x 已经删除了。现在用“新建键…”重新创建它。"}
+      - {when: "mod_revision(leader, 'x') > mark", en: "Every write raises the version, even of an old value. What could make it start over?", zh_CN: "每次写入都会让版本加 1，写回旧值也一样。怎样才能让它从头算起？"}
+      - {en: "The version counts the writes since the key was created. Try “Delete”.", zh_CN: "版本记录的是键创建以来的写入次数。试试“删除”。"}
+    solution: ["del x", "put x d"]
     mistakes:
-      - ["del y"]
-      - ["del y", "del x"]
-      - ["put x gone"]
-    wait: "leader != '' and deleted(leader, 'x') > 0 and exists(leader, 'y')"
-    say:
-      en: "A delete is a change too. It adds a tombstone at revision {deleted(leader, 'x')}, and you can still read the earlier values of x."
-      zh_CN: "删除也是一次变更：它在修订版本 {deleted(leader, 'x')} 留下一个墓碑（tombstone）。x 以前的值仍然可以读到。"
+      - ["put x a"]
+      - ["del x"]
+      - ["del y", "put y 1"]
+    done: "leader != '' and version(leader, 'x') == 1"
+    wait: "calm"
+    show: {workspace: keys}
+  - say:
+      en: "A delete is a change too. It adds a tombstone, and you can still read the earlier values of x."
+      zh_CN: "删除也是一次变更：它留下一个墓碑（tombstone）。x 以前的值仍然可以读到。"
     term: {en: "tombstone", zh_CN: "墓碑"}
-    show: {tab: "keys", layers: ["chart"], accent: "chart", keys: ["x"]}
+    show: {layers: [chart, versions], accent: chart, keys: [x]}
     point: ["key x deleted"]
   - say:
-      en: "The life of a key, from its first write to its tombstone, is called a generation."
-      zh_CN: "一个键从第一次写入到留下墓碑，这段历史叫做一代（generation）。"
+      en: "The life of a key, from its first write to its tombstone, is called a generation. The version starts at 1 in each one."
+      zh_CN: "一个键从第一次写入到留下墓碑，这段历史叫做一代（generation）。每一代的版本都从 1 开始。"
     term: {en: "generation", zh_CN: "generation"}
     show: {layers: ["chart", "generations"], accent: "generations", keys: []}
     point: ["layer generations"]
@@ -93,15 +127,14 @@ review:
     wait: "calm"
     say: {en: "We wrote y = 2 again. Every put counts as a change, whatever value it writes.", zh_CN: "我们又写了一次 y = 2。不管写的是什么值，每次写入都算一次变更。"}
     show: {layers: ["chart", "versions"], accent: "versions"}
-  - ask: {en: "A key is deleted and then written again. What is its version now?", zh_CN: "一个键被删除后又重新写入。这时它的版本是多少？"}
+  - ask: {en: "What does a request do to the revision if it deletes a key that doesn’t exist?", zh_CN: "一个请求删除了并不存在的键。修订版本会怎样？"}
     choices:
-      - {en: "The same as for a brand-new key.", zh_CN: "和全新的键一样。", right: true}
-      - {en: "One higher than before the delete.", zh_CN: "比删除之前多 1。", position: 1}
-      - {en: "The same as the store’s revision.", zh_CN: "和存储的修订版本一样。", position: 1}
-    do: ["at {leader} del x", "put x d"]
-    wait: "calm and version(leader, 'x') == 1"
-    say: {en: "x = d is version 1 of a new generation. The version counts the writes to a key since it was last created.", zh_CN: "x = d 是新一代的版本 1。版本（version）记录的是键最近一次创建以来的写入次数。"}
-    show: {layers: ["chart", "versions", "generations"], accent: "versions"}
+      - {en: "It stays the same, as nothing changed.", zh_CN: "保持不变，因为什么也没有改变。", right: true}
+      - {en: "It goes up, as the log has a new entry.", zh_CN: "加 1，因为日志多了一个条目。"}
+      - {en: "It goes up, as a tombstone is added.", zh_CN: "加 1，因为多了一个墓碑。"}
+    say:
+      en: "The revision goes up once for each request or transaction that changes something."
+      zh_CN: "请求或事务确实改变了内容，修订版本才加 1。"
   - ask: {en: "Do all nodes assign the same revision to the same change?", zh_CN: "各个节点给同一次变更的修订版本相同吗？"}
     choices:
       - {en: "Yes, they apply the same log in order.", zh_CN: "相同，它们按顺序应用同一份日志。", right: true}
@@ -111,7 +144,7 @@ review:
     show: {layers: ["chart"]}
 plan:
   - {minutes: 5, en: "Who here uses version control? How useful would it be without the history?", zh_CN: "谁用过版本控制？如果没有旧版本，它会是什么样？"}
-  - {minutes: 20, en: "Run the lesson with etcdctl open in a terminal alongside it.", zh_CN: "上这一课，旁边的终端里打开 etcdctl。"}
+  - {minutes: 20, en: "Run the lesson. Let a student type the commands.", zh_CN: "上这一课，请一名学生输入命令。"}
   - {minutes: 10, en: "In the Keys tab, drag the slider back through the revisions.", zh_CN: "在“键”标签页里往回拖动滑块，逐个查看修订版本。"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:

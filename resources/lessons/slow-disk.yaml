@@ -2,10 +2,11 @@ place: 3.2
 number: 11
 title: {en: "A slow disk", zh_CN: "慢磁盘"}
 about:
-  en: "The leader’s own disk hangs, yet writes still succeed. Which nodes make up the quorum?"
-  zh_CN: "领导者自己的磁盘卡住了，写入却照样成功：多数派是由谁组成的？"
+  en: "A disk hangs, and then a second one. Which writes are still committed?"
+  zh_CN: "先是一块磁盘卡住，然后是第二块。哪些写入还能提交？"
 minutes: 6
 cluster: {nodes: 3}
+rewindable: true
 steps:
   - do: [{until: "calm"}, "put x 0"]
     wait: "disks_with('put x = 0') == 3 and calm"
@@ -21,23 +22,31 @@ steps:
       - {en: "No, the leader has to store it first.", zh_CN: "不能，领导者必须先存下它。", right: "commit(boss) < entry(boss, 'put x = 1')"}
       - {en: "Yes, the two followers form a quorum.", zh_CN: "能，两个跟随者就够了。", right: "commit(boss) >= entry(boss, 'put x = 1')", expected: true, position: 1}
       - {en: "Yes, the leader’s memory counts as a disk.", zh_CN: "能，领导者的内存也算一份。", position: 2}
-    do: ["disk slow {boss} 24h", {background: "at {boss} put x 1"}]
-    hold: timers
+    task:
+      en: "Stall the leader’s disk. Type in the Console: cluster disk slow {boss} 24h"
+      zh_CN: "让领导者的磁盘卡住。在控制台输入：cluster disk slow {boss} 24h"
+    type: "cluster disk slow {boss} 24h"
+    solution: ["disk slow {boss} 24h"]
+    done: "hanging >= 1"
+    do: [{background: "at {boss} put x 1"}]
     wait: "entry(boss, 'put x = 1') > durable(boss) and durable(a) >= entry(boss, 'put x = 1') and durable(b) >= entry(boss, 'put x = 1') and commit(boss) >= entry(boss, 'put x = 1')"
+    hold: timers
     say:
       en: "Both followers have x = 1 on disk, so Raft commits it. An etcd leader would wait for its own disk and soon lose leadership."
       zh_CN: "两个跟随者都已落盘，按 Raft 就提交了 x = 1。etcd 的领导者却要等自己的磁盘，很快就会下台。"
     header: [leader, commit]
     show: {select: "{boss}"}
     point: ["entry put x = 1"]
-  - ask: {en: "Now we stall {a}’s disk too. What happens to the next write?", zh_CN: "现在再卡住 {a} 的磁盘。下一次写入会怎样？"}
+  - ask: {en: "Now we stall {a}’s disk too, and a client writes x = 2. Which node will have it on disk?", zh_CN: "现在再卡住 {a} 的磁盘，然后一个客户端写入 x = 2。哪个节点能让它落盘？"}
+    pick: node
     choices:
-      - {en: "It waits, because one disk is not a quorum.", zh_CN: "会等待，因为一块磁盘不够。", right: "commit(boss) < entry(boss, 'put x = 2')", expected: true}
-      - {en: "It succeeds, because {b} has it on disk.", zh_CN: "会成功，因为 {b} 已经让它落盘。", right: "commit(boss) >= entry(boss, 'put x = 2')"}
-      - {en: "It succeeds, because all three have it in memory.", zh_CN: "会成功，因为三个节点的内存里都有。", position: 2}
+      - {value: "{boss}", right: "durable(boss) >= entry(boss, 'put x = 2')"}
+      - {value: "{a}", right: "durable(a) >= entry(boss, 'put x = 2')"}
+      - {value: "{b}", right: "durable(b) >= entry(boss, 'put x = 2')", expected: true}
+      - {en: "None of them", zh_CN: "哪个都不能"}
     do: ["disk slow {a} 24h", {background: "at {boss} put x 2"}]
-    hold: timers
     wait: "entry(boss, 'put x = 2') > 0 and durable(b) >= entry(boss, 'put x = 2') and written(a) >= entry(boss, 'put x = 2') and disks_with('put x = 2') == 1 and waiting > 0"
+    hold: timers
     say:
       en: "Only {b} has x = 2 on disk, so the write can’t be committed. No node has crashed, yet latency has turned into an outage."
       zh_CN: "只有 {b} 让 x = 2 落了盘，所以它无法提交。没有节点宕机，延迟却变成了停机。"
@@ -45,8 +54,8 @@ steps:
     point: ["at {b} entry put x = 2"]
   - do: ["hold '*' timers --off"]
   - task:
-      en: "Get x = 2 committed. One more healthy disk is all it takes."
-      zh_CN: "让 x = 2 提交。再有一块正常的磁盘就够了。"
+      en: "Get x = 2 committed."
+      zh_CN: "让 x = 2 提交。"
     hints:
       - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Start or resume a node, or press H to heal the links.", zh_CN: "三个里要有两个在运行才能写入。请启动或解冻一个节点，或者按 H 修复链路。"}
       - {en: "{b}’s disk is fine. Select {a} or {boss}. In the “Node” tab, click “Actions ▾” and choose “More” → “Clear disk faults”.", zh_CN: "{b} 的磁盘是好的。选中 {a} 或 {boss}，在“节点”标签页里点击“操作 ▾”，再选择“更多”→“修复它的磁盘”。"}
@@ -81,7 +90,6 @@ review:
       - {en: "The followers couldn’t receive new entries.", zh_CN: "跟随者会收不到新的条目。"}
       - {en: "A kill -9 could erase the data in the page cache.", zh_CN: "kill -9 可能清空页缓存。", position: 2}
     say: {en: "A power failure can hit every node at once. Then no copy survives, even though the write was acknowledged.", zh_CN: "断电可能同时影响所有节点。那就一份也不剩了，而客户端已经收到“已写入”。"}
-    replay: 1
   - ask: {en: "What is the top hardware requirement in etcd’s documentation?", zh_CN: "etcd 的文档对硬件的首要要求是什么？"}
     choices:
       - {en: "Processors with many cores", zh_CN: "核数很多的处理器"}

@@ -1,12 +1,13 @@
 place: 3.3
 number: 12
-title: {en: "Catching up from a snapshot", zh_CN: "靠快照追赶"}
+title: {en: "A follower falls far behind", zh_CN: "落后太多的跟随者"}
 about:
-  en: "Logs can’t grow forever. What happens when a follower needs entries that the leader has already discarded?"
-  zh_CN: "日志不能无限增长。如果领导者已经丢掉了某个跟随者缺少的条目，会怎样？"
+  en: "Logs can’t grow forever. How does a follower catch up after it has been down for a long time?"
+  zh_CN: "日志不能无限增长。跟随者宕机很久之后，怎样才能追上？"
 minutes: 7
 # Production clusters take a snapshot every 10,000 or 100,000 entries, which would take too long in class.
 cluster: {nodes: 3, snapshot-count: 10}
+rewindable: true
 steps:
   - wait: "calm"
     show: {picture: "disk", layers: ["nodes"], accent: "nodes"}
@@ -17,8 +18,13 @@ steps:
       zh_CN: "三份日志都还保留着第一个条目。但它们不能无限增长。"
     point: ["layer nodes"]
   - remember: {boss: "leader", away: "follower(1)", b: "follower(2)"}
-    first: {en: "{away} crashes. Then a client writes y = 7.", zh_CN: "{away} 宕机了。然后一个客户端写入 y = 7。"}
-    do: ["kill {away}", "put y 7"]
+    task:
+      en: "Crash a follower, so that it misses the next writes: click {away} and choose “Kill”."
+      zh_CN: "让一个跟随者宕机，错过接下来的写入：点击 {away}，选择“杀死”。"
+    next: {en: "Kill {away}", zh_CN: "杀死 {away}"}
+    solution: ["kill {away}"]
+    done: "process(away) == 'stopped'"
+    do: ["put y 7"]
     wait: "process(away) == 'stopped' and entry(boss, 'put y = 7') > 0 and entry(away, 'put y = 7') == 0"
     say:
       en: "{away} has missed y = 7. Its log ends at index {last(away)}."
@@ -33,8 +39,8 @@ steps:
     do: ["at {boss} fill data/ 40 3"]
     wait: "first(boss) > end + 1 and calm and applied(boss) - wal_snapshot(boss) <= 10"
     say:
-      en: "{boss} has compacted its log by discarding the old entries, including entry {end + 1}, which {away} needs next."
-      zh_CN: "{boss} 压缩了日志，丢弃了旧条目，其中就有 {away} 接下来需要的条目 {end + 1}。"
+      en: "{boss} has discarded the old entries, including entry {end + 1}, which {away} needs next. This is log compaction."
+      zh_CN: "{boss} 丢弃了旧条目，其中就有 {away} 接下来需要的条目 {end + 1}。这叫日志压缩。"
     point: ["log {boss}", "log {away}"]
   - say:
       en: "That is safe because {boss} first took a snapshot: it saved its store, wrote this file, and marked index {wal_snapshot(boss)} with a record in the WAL."
@@ -52,14 +58,24 @@ steps:
       - {en: "It can’t, so it has to be replaced.", zh_CN: "它追不上，只能换掉这个节点。", right: "last(away) < first(boss)"}
       - {en: "{boss} sends it a snapshot, then new entries.", zh_CN: "{boss} 先发快照，再发条目。", right: "last(away) >= first(boss)", expected: true}
       - {en: "Clients notice, and repeat their writes.", zh_CN: "客户端发现后，会重新写入。"}
-    do: ["start --node {away}"]
+    task:
+      en: "Bring it back: click {away} and choose “Start”."
+      zh_CN: "让它回来：点击 {away}，选择“启动”。"
+    next: {en: "Start {away}", zh_CN: "启动 {away}"}
+    solution: ["start --node {away}"]
+    done: "process(away) == 'running'"
     wait: "process(away) == 'running' and last(away) >= last(boss) and wal_snapshot(away) > end and calm"
     say:
       en: "{away} received a fresh snapshot with a copy of the whole store (InstallSnapshot in the paper). Normal replication continues from there."
       zh_CN: "{away} 收到了一份新快照，附带整个存储的副本（论文里的 InstallSnapshot）。之后的日志照常复制。"
     show: {select: "{away}", layers: ["snapshot", "tape"]}
     point: ["layer snapshot"]
-  - first: {en: "A client reads y directly from {away}.", zh_CN: "一个客户端直接向 {away} 读 y。"}
+  - ask: {en: "{away}’s log has never had the write y = 7. What does a client get if it reads y from {away}’s own store?", zh_CN: "{away} 的日志里从来没有过 y = 7。客户端从 {away} 自己的存储里读 y，会得到什么？"}
+    pick: number
+    choices:
+      - {value: "7", right: "seen == '7'", expected: true}
+      - {en: "No value", zh_CN: "得不到值"}
+      - {en: "An error", zh_CN: "得到错误"}
     do: ["at {away} get y --serializable as seen"]
     wait: "seen == '7' and entry(away, 'put y = 7') == 0"
     say:
@@ -75,7 +91,7 @@ steps:
       - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. In the “Ring” view, start a node other than {b}.", zh_CN: "三个里要有两个在运行才能写入。在“环形”视图里启动 {b} 以外的节点。"}
       - {when: "in_touch(b) < 3", en: "{b} is missing writes now. Press C to open the Faults panel, and use “Load” until it is more than 20 entries behind.", zh_CN: "{b} 现在收不到写入了。按 C 打开故障面板，使用“负载”，直到它落后 20 个条目以上。"}
       - {en: "The other nodes keep only the last 10 to 20 entries, so make {b} miss more than 20 writes.", zh_CN: "其他节点只保留最近 10 到 20 个条目，所以要让 {b} 错过 20 次以上的写入。"}
-      - {en: "Select {b} and press K to kill it. Then use “Load” in the Faults panel (C) to write lots of keys.", zh_CN: "选中 {b}，按 K 杀死它。然后用故障面板（C）里的“负载”写入很多键。"}
+      - {en: "Kill {b} in the “Ring” view. Then use “Load” in the Faults panel (C) to write lots of keys.", zh_CN: "在“环形”视图里杀死 {b}。然后用故障面板（C）里的“负载”写入很多键。"}
     solution: ["kill {b}", "at {boss} fill more/ 40 3"]
     mistakes:
       - ["kill {b}", "at {boss} fill more/ 3 3"]
@@ -116,7 +132,9 @@ review:
       - {en: "Yes, if the leader took it too early.", zh_CN: "会，如果领导者做快照太早。"}
       - {en: "No, it holds only applied entries.", zh_CN: "不会，快照里只有已应用的条目。", right: true}
       - {en: "No, it waits for all nodes to have the write.", zh_CN: "不会，快照要等所有节点都存下。", position: 1}
-    say: {en: "An entry is applied only after it is committed, so a snapshot never has to be rolled back.", zh_CN: "应用之前必已提交；所以快照永远不会被收回。"}
+    say:
+      en: "An entry is applied only after it is committed, so a snapshot never has to be rolled back."
+      zh_CN: "条目先提交再应用，所以快照不需要回滚。"
     replay: 5
 plan:
   - {minutes: 5, en: "You’ve missed a month of meetings. Do you read the minutes of every meeting, or just ask for a summary?", zh_CN: "你错过了一个月的会议记录。你会全部读完，还是问现在的情况？"}

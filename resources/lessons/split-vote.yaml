@@ -1,12 +1,13 @@
 place: 1.4
 number: 4
-title: {en: "A split vote", zh_CN: "选票瓜分（split vote）"}
+title: {en: "Two candidates at once", zh_CN: "同时有两个候选人"}
 about:
-  en: "Two candidates get two votes each, so the term has no leader. See how the next term breaks the tie."
-  zh_CN: "两个候选人各得两票：这个任期没有领导者。下一个任期怎样选出领导者？"
+  en: "Two nodes start an election at the same moment. Who wins, and what happens then?"
+  zh_CN: "两个节点在同一时刻发起选举。谁会当选？然后会怎样？"
 minutes: 6
 looks: cells
 cluster: {nodes: 5, pre-vote: off, check-quorum: off}
+rewindable: true
 steps:
   - wait: "calm"
     say:
@@ -16,8 +17,12 @@ steps:
     show: {disc: term}
   # Show an ordinary election first. At this pace, one timer runs out well before the others.
   - remember: {first_one: "leader"}
-    first: {en: "{first_one} crashes. Whose timer will run out first?", zh_CN: "{first_one} 宕机了。谁的计时器最先走完？"}
-    do: ["kill {first_one}"]
+    task:
+      en: "Start with an ordinary election. Crash the leader: click {first_one} and choose “Kill”."
+      zh_CN: "先看一次普通的选举。让领导者宕机：点击 {first_one}，选择“杀死”。"
+    next: {en: "Kill {first_one}", zh_CN: "杀死 {first_one}"}
+    solution: ["kill {first_one}"]
+    done: "process(first_one) == 'stopped'"
     wait: "leader != '' and leader != first_one and calm"
     say:
       en: "{leader}’s timer ran out first. It voted for itself, sent RequestVote to the others, and won once it had three votes."
@@ -25,22 +30,48 @@ steps:
     term: {en: "votes", zh_CN: "选票"}
     show: {timers: on}
     point: ["votes"]
-  - first: {en: "{first_one} comes back. Then we cut some of the links between the followers.", zh_CN: "{first_one} 回来了。然后切断跟随者之间的几条链路。"}
+  - first: {en: "{first_one} comes back. Then we set up the next election.", zh_CN: "{first_one} 回来了。然后我们安排下一次选举。"}
     do: ["start --node {first_one}"]
     wait: "running == 5 and calm"
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)", old: "term"}
-    do: ["cut {a} {b}", "cut {a} {d}", "cut {b} {c}"]
+    do: ["hold '*' timers", "kill {boss}", "cut {a} {b}", "cut {a} {d}", "cut {b} {c}"]
+    wait: "process(boss) == 'stopped'"
+    hold: timers
     say:
-      en: "We cut three links on purpose. Among the followers, {a} can now reach only {c}, and {b} only {d}."
-      zh_CN: "我们特意切断三条链路：在跟随者之间，{a} 只能联系到 {c}，{b} 只能联系到 {d}。"
+      en: "We froze the timers, killed the leader and cut three links, all on purpose. Look at who can still reach whom."
+      zh_CN: "我们特意冻结了计时器，杀死了领导者，还切断了三条链路。看看谁还能联系到谁。"
     point: ["at {a} links", "at {b} links"]
-  - ask: {en: "{boss} crashes, and {a} and {b} request votes at the same time. Who wins this election?", zh_CN: "{boss} 宕机了，{a} 和 {b} 在同一时刻请求投票。这次选举谁会当选？"}
+  - ask: {en: "{a}’s timer runs out. How many votes will it get, including its own?", zh_CN: "{a} 的计时器走完了。算上自己的一票，它能得到几票？"}
+    pick: number
     choices:
-      - {en: "{a} wins it.", zh_CN: "{a} 会当选。"}
-      - {en: "Both of them win it.", zh_CN: "两个都会当选。"}
-      - {en: "No one wins it.", zh_CN: "谁也不会当选。", right: "vote(a) == a and vote(b) == b and vote(c) == a and vote(d) == b"}
-    # The timers are frozen, so these two nodes campaign only because they are told to.
-    do: ["hold '*' timers", "kill {boss}", "campaign {a}", "campaign {b}"]
+      - {value: "1", right: "votes(a) == 1"}
+      - {value: "2", right: "votes(a) == 2", expected: true}
+      - {value: "3", right: "votes(a) == 3"}
+      - {value: "4", right: "votes(a) == 4"}
+    task:
+      en: "Make its timer run out: click {a} and choose “Time out now”."
+      zh_CN: "让它的计时器到期：点击 {a}，选择“立即超时”。"
+    next: {en: "Time out {a}", zh_CN: "让 {a} 超时"}
+    solution: ["timeout {a}"]
+    done: "term(a) > old"
+    wait: "votes(a) == 2 and vote(c) == a"
+    hold: timers
+    say:
+      en: "{a} reaches only {c}, so it has two votes. It needs three."
+      zh_CN: "{a} 只能联系到 {c}，所以只有两票，而当选需要三票。"
+    point: ["tally", "node {a}"]
+  - ask: {en: "Now {b}’s timer runs out too. Who becomes the leader of this term?", zh_CN: "现在 {b} 的计时器也走完了。这个任期的领导者会是谁？"}
+    pick: node
+    choices:
+      - {value: "{a}", right: "leader == a"}
+      - {value: "{b}", right: "leader == b"}
+      - {en: "No one", zh_CN: "没有人", right: "leader == ''", expected: true}
+    task:
+      en: "Make its timer run out: click {b} and choose “Time out now”."
+      zh_CN: "让它的计时器到期：点击 {b}，选择“立即超时”。"
+    next: {en: "Time out {b}", zh_CN: "让 {b} 超时"}
+    solution: ["timeout {b}"]
+    done: "term(b) > old"
     wait: "term(a) == term(b) and vote(a) == a and vote(b) == b and vote(c) == a and vote(d) == b and votes(a) == 2 and votes(b) == 2 and roles('leader') == 0"
     hold: timers
     say:
@@ -54,7 +85,12 @@ steps:
       - {en: "The tie lasts until an operator breaks it.", zh_CN: "僵局持续到有人干预为止。", right: "leader == ''"}
       - {en: "One of the nodes times out and starts a new term.", zh_CN: "某个节点超时，开始新的任期。", right: "leader != ''", expected: true, position: 1}
       - {en: "The nodes vote again in the same term.", zh_CN: "大家留在原任期，重新投票。"}
-    do: ["heal"]
+    task:
+      en: "Restore the links: click “Heal all”."
+      zh_CN: "恢复链路：点击“全部修复”。"
+    next: {en: "Heal all", zh_CN: "全部修复"}
+    solution: ["heal"]
+    done: "cut_links == 0"
     wait: "leader != '' and leader != boss"
     say:
       en: "Each timer was reset to a random timeout. This time {leader} won a majority and became leader for term {term(leader)}."
@@ -86,7 +122,7 @@ review:
       - {en: "An odd number of nodes", zh_CN: "奇数个投票成员"}
       - {en: "Tie-breaking by node ID", zh_CN: "平票时比较节点 ID"}
     say: {en: "With randomized timeouts, one node usually starts and wins an election before any other node times out.", zh_CN: "超时是随机的，所以通常有一个节点先发起选举并当选，这时其他节点还没有超时。"}
-    replay: 5
+    replay: 6
   - ask: {en: "Five is an odd number. Can a five-node cluster still have a split vote?", zh_CN: "五是奇数，五个节点的集群也会选票瓜分吗？"}
     choices:
       - {en: "Yes, if a node is down or three nodes compete.", zh_CN: "会，如果缺一个节点或有三个候选人。", right: true}
@@ -99,7 +135,7 @@ review:
       - {en: "About one election timeout without a leader", zh_CN: "大约一个选举超时里没有领导者", right: true}
       - {en: "About one election timeout with two leaders", zh_CN: "大约一个选举超时里有两个领导者", position: 2}
     say: {en: "A split vote only delays the election. Committed entries are not affected.", zh_CN: "选票瓜分只会推迟选举。已提交的内容不受影响。"}
-    replay: 5
+    replay: 6
 plan:
   - {minutes: 10, en: "Have four students vote between two candidates until one wins. What helps break the tie?", zh_CN: "让四名学生给两个候选人投票，直到有人当选。什么办法有用？"}
   - {minutes: 15, en: "Run the lesson. Point out that the split vote is staged, and explain why.", zh_CN: "上这一课。说明选票瓜分是特意安排的，以及为什么。"}

@@ -1,12 +1,13 @@
 place: 5.4
 number: 19
-title: {en: "Transactions", zh_CN: "事务"}
+title: {en: "Transactions and retries", zh_CN: "事务与重试"}
 about:
-  en: "Two clients update the same key, and one update is lost. A conditional write prevents this."
-  zh_CN: "两个客户端修改同一个键，其中一个修改丢了。加一个条件就能避免。"
-minutes: 7
+  en: "Two clients update the same key, and a third one retries after a timeout. What can go wrong, and how do you prevent it?"
+  zh_CN: "两个客户端修改同一个键，又有客户端在超时后重试。会出什么问题？怎样避免？"
+minutes: 11
 looks: cells
-cluster: {nodes: 3}
+# CheckQuorum is off so that the leader does not step down while the followers are frozen and the class talks.
+cluster: {nodes: 3, check-quorum: off}
 steps:
   - wait: "calm"
     show: {disc: "term"}
@@ -18,10 +19,11 @@ steps:
       zh_CN: "两人都读到 {alice}，都想卖出一张。"
     point: ["client Alice", "client Bob"]
   - ask: {en: "Each subtracts one and writes the result. What is the final count?", zh_CN: "两人各自把读到的数减一，再先后写回。最后存储里是几张票？"}
+    pick: number
     choices:
-      - {en: "8, because both sales count.", zh_CN: "8 张，因为两次卖票都记上了。", right: "left_over == '8'"}
-      - {en: "9, because one sale is overwritten.", zh_CN: "9 张，因为漏记了一次卖票。", right: "left_over == '9'", expected: true}
-      - {en: "9, because Bob’s write is rejected.", zh_CN: "9 张，因为 Bob 的写入被拒绝了。"}
+      - {value: "8", right: "left_over == '8'"}
+      - {value: "9", right: "left_over == '9'", expected: true}
+      - {value: "10", right: "left_over == '10'"}
     do: ["at {leader} put tickets 9 --client Alice", "at {leader} put tickets 9 --client Bob", "at {leader} get tickets --client Carol as left_over"]
     wait: "calm and mod_revision(leader, 'tickets') == 4"
     say:
@@ -39,11 +41,12 @@ steps:
     term: {en: "compare-and-swap", zh_CN: "比较并交换"}
     show: {picture: "ring"}
     point: ["client Alice", "client Bob"]
-  - ask: {en: "Alice’s compare-and-swap arrives first. What happens to Bob’s?", zh_CN: "Alice 的请求先到。Bob 的写入会怎样？"}
+  - ask: {en: "Alice’s compare-and-swap arrives first, and then Bob’s. How many of the two write anything?", zh_CN: "Alice 的请求先到，Bob 的随后到。两个请求里有几个真的写入了？"}
+    pick: number
     choices:
-      - {en: "It succeeds and also writes 8.", zh_CN: "会成功，同样写入 8。", right: "his == 1"}
-      - {en: "It fails and writes nothing.", zh_CN: "会失败，什么也不写入。", right: "his == 0", expected: true}
-      - {en: "It is retried and writes 7.", zh_CN: "会自动重试，写入 7。", position: 1}
+      - {value: "0", right: "hers + his == 0"}
+      - {value: "1", right: "hers + his == 1", expected: true}
+      - {value: "2", right: "hers + his == 2"}
     do: ["at {leader} txn tickets=8 if tickets@{then} --client Alice as hers", "at {leader} txn tickets=8 if tickets@{then} --client Bob as his"]
     wait: "calm and hers == 1"
     say:
@@ -75,8 +78,8 @@ steps:
     point: ["client Alice", "client Bob"]
   - remember: {mark: "revision"}
     task:
-      en: "Retry your sale: read tickets in the “Keys” tab, and use “Edit” to subtract one. It saves with a compare-and-swap."
-      zh_CN: "重试一次：在“键”标签页中读取 tickets，用“编辑”把它减一。保存时会使用比较并交换。"
+      en: "Complete your sale, in a way that can’t overwrite anyone else’s. Use the “Keys” tab."
+      zh_CN: "把你的这张票卖出去，而且不能覆盖别人卖出的票。请使用“键”标签页。"
     hints:
       - {when: "revision > mark and not swapped(leader, 'tickets') and changed(leader, 'tickets') > mark", en: "A plain put could overwrite another sale. Use “Edit” to set tickets to 6, and then to 5.", zh_CN: "普通的写入可能覆盖别人卖出的票。请用“编辑”先把 tickets 改为 6，再改为 5。"}
       - {when: "changed(leader, 'tickets') > mark", en: "Bob left 6 tickets, so your sale should leave 5.", zh_CN: "Bob 卖完还剩 6 张，所以你卖完应该剩 5 张。"}
@@ -91,6 +94,59 @@ steps:
       zh_CN: "这次比较成功了，余票是 5。Bob 和你卖出的票都记上了。"
     show: {picture: store, tab: keys, layers: [chart, transactions], accent: chart, keys: [tickets]}
     point: ["key tickets = 5"]
+  - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
+    first: {en: "Now a different problem. We freeze {a} and {b}, and Alice writes x = 1.", zh_CN: "再看另一个问题。我们冻结 {a} 和 {b}，然后 Alice 写入 x = 1。"}
+    do: ["heal", {until: "calm and running == 3"}, "put x 0", {until: "calm"}, "pause {a}", "pause {b}", {refused: "at {boss} put x 1 --client Alice"}]
+    wait: "entry(boss, 'put x = 1') > 0 and durable(boss) >= entry(boss, 'put x = 1') and paused == 2"
+    say:
+      en: "x = 1 is on only one of three disks, so {boss} can’t acknowledge it. Alice gives up after a few seconds, with a timeout."
+      zh_CN: "三块磁盘里只有一块存下了 x = 1，{boss} 不能答复“已写入”。几秒后 Alice 等到超时，放弃了。"
+    show: {picture: ring}
+    point: ["client Alice", "entry put x = 1"]
+  - ask: {en: "x was 0, and Alice’s write x = 1 has timed out. What will x be once {a} resumes?", zh_CN: "x 原来是 0，Alice 写入 x = 1 超时了。{a} 解冻之后，x 会是多少？"}
+    pick: number
+    choices:
+      - {value: "0", right: "seen == '0'"}
+      - {value: "1", right: "seen == '1'", expected: true}
+      - {en: "It differs from node to node", zh_CN: "各节点上不一样"}
+    task:
+      en: "Wake it up: click {a} and choose “Resume”."
+      zh_CN: "把它唤醒：点击 {a}，选择“解冻”。"
+    next: {en: "Resume {a}", zh_CN: "解冻 {a}"}
+    solution: ["resume {a}"]
+    done: "process(a) == 'running'"
+    do: ["resume {b}", {until: "calm"}, "at {boss} get x --client Bob as seen"]
+    wait: "seen == '1'"
+    say:
+      en: "x is {seen}. A timeout doesn’t tell you whether a write succeeded. The entry stayed in the log and was committed later."
+      zh_CN: "x 是 {seen}。超时既不表示成功，也不表示失败：条目还在日志里，后来就提交了。"
+    point: ["client Alice", "client Bob"]
+  - ask: {en: "Bob writes x = 2. Then Alice’s client retries x = 1, just to be safe. What will x be?", zh_CN: "Bob 写入 x = 2。然后 Alice 的客户端为了保险，又写了一次 x = 1。x 会是多少？"}
+    pick: number
+    choices:
+      - {value: "1", right: "after == '1'", expected: true}
+      - {value: "2", right: "after == '2'"}
+      - {en: "The retry is rejected", zh_CN: "重试会被拒绝"}
+    do: ["at {boss} put x 2 --client Bob", "at {boss} put x 1 --client Alice", "at {boss} get x --client Bob as after"]
+    wait: "after == '1'"
+    say:
+      en: "x is {after}. The cluster treats a retry as a brand-new write, so it overwrote Bob’s value."
+      zh_CN: "x 是 {after}。对集群来说，重复的写入就是一次新的写入，于是 Bob 写的值没了。"
+    show: {picture: store, layers: [chart], select: "{boss}"}
+    point: ["key x = 2", "key x = 1"]
+  - remember: {then: "revision"}
+    ask: {en: "Alice writes x = 3 only if x hasn’t changed since revision {then}, then retries. How many times is it written?", zh_CN: "这次 Alice 写入 x = 3，但仅当 x 在修订版本 {then} 之后没有变过；然后重试一次。一共写了几次？"}
+    pick: number
+    choices:
+      - {value: "0", right: "hers + again == 0"}
+      - {value: "1", right: "hers + again == 1", expected: true}
+      - {value: "2", right: "hers + again == 2"}
+    do: ["at {boss} txn x=3 if x@{then} as hers", "at {boss} txn x=3 if x@{then} as again"]
+    say:
+      en: "Once, because the first write changed x. Resending the same transaction is safe, but its failed compare doesn’t mean nothing was written."
+      zh_CN: "一次，因为第一次写入改变了 x。原样重发这个事务是安全的，但比较失败并不说明之前没有写入。"
+    show: {picture: store, layers: [chart, transactions], accent: transactions, select: "{boss}"}
+    point: ["key x = 3", "client Alice"]
 review:
   - ask: {en: "The leader crashes during a transaction that writes three keys. What could end up in the store?", zh_CN: "事务写三个键时领导者宕机了。存储里可能是什么？"}
     choices:
@@ -98,19 +154,18 @@ review:
       - {en: "The changes that were made before the crash", zh_CN: "宕机之前写到的那些键变了"}
       - {en: "Different changes on different nodes for good", zh_CN: "各节点上变了的键永远不同", position: 2}
     say: {en: "A transaction is a single log entry, so it is applied completely or not at all.", zh_CN: "事务是日志里的一个条目，所以要么全部生效，要么都不生效。"}
-  - ask: {en: "Every write has a revision above 0. What does comparing a key’s mod revision with 0 check?", zh_CN: "每次写入的修订版本都大于 0。那么在条件里把键的 mod revision 和 0 比较，是在检查什么？"}
+  - ask: {en: "Which write is safe to retry, even if another client writes in between?", zh_CN: "即使中间有别的客户端写过，哪种写入也可以放心重试？"}
     choices:
-      - {en: "That the key doesn’t exist yet", zh_CN: "这个键还不存在", right: true}
-      - {en: "That the key has an empty value", zh_CN: "这个键的值是空的"}
-      - {en: "That the key was written just once", zh_CN: "这个键只写过一次", position: 1}
-    say: {en: "This lets exactly one of many clients create a key, which is the basis for a lock.", zh_CN: "于是很多客户端里只有一个能创建这个键：这是实现锁的基础。"}
-  - ask: {en: "With compare-and-swap, can a client do without a lock between its read and its write?", zh_CN: "使用比较并交换时，客户端在读取和写入之间可以不加锁吗？"}
+      - {en: "“x = 5 if x’s mod revision is 12”", zh_CN: "“如果 x 的 mod revision 是 12，就写入 5”", right: true}
+      - {en: "“x = 5 if x’s current value is 4”", zh_CN: "“如果 x 现在的值仍然是 4，就写入 5”"}
+      - {en: "“delete x if x exists at that moment”", zh_CN: "“如果 x 这个键此刻仍然存在，就把它删除”", position: 2}
+    say: {en: "A revision never repeats, so the retry fails if the first attempt succeeded. But another client may write 4 again, or recreate x.", zh_CN: "修订版本不会重复，所以第一次成功后，重试必然失败。值却可能重复：别的客户端可能再写入 4，或者重新创建 x。"}
+  - ask: {en: "A conditional write that also sets a unique marker key times out. How can the client tell whether it happened?", zh_CN: "一次条件写入超时了，它同时会写一个唯一的标记键。客户端怎样才能确定它是否生效？"}
     choices:
-      - {en: "Yes, the compare detects any change in between.", zh_CN: "可以，比较能发现其间发生的修改。", right: true}
-      - {en: "No, another write could slip in unnoticed.", zh_CN: "不可以，别的写入可能悄悄插进来。"}
-      - {en: "No, a compare works only under a lock.", zh_CN: "不可以，持有锁时比较才有效。", position: 2}
-    say: {en: "This is optimistic concurrency control. But a resent request fails its compare if the first one succeeded, so check the receipt first.", zh_CN: "这叫做乐观并发控制。但如果第一次请求已经成功，重发的请求也会比较失败，所以重新开始之前要先查收据。"}
-    replay: 5
+      - {en: "It resends the write, then reads the marker.", zh_CN: "先原样重发这次写入，再读标记键。", right: true}
+      - {en: "It reads the marker, and trusts its absence.", zh_CN: "马上读标记键，没有就是没生效。"}
+      - {en: "It resends the write, and trusts a failed compare.", zh_CN: "原样重发，比较失败就是没生效。", position: 1}
+    say: {en: "Once the resent write gets a response, the first one can no longer take effect, so the marker settles it. A read alone could come too early.", zh_CN: "重发的请求得到应答后，第一次请求就不可能再生效，这时标记键才能说明结果。只读不重发，可能读得太早。"}
 plan:
   - {minutes: 5, en: "Have two students update the same number on the board, closing their eyes between reading the number and writing the new one.", zh_CN: "两名学生修改黑板上的同一个数字，读和写之间闭上眼睛。"}
   - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}
@@ -119,3 +174,5 @@ plan:
 misconceptions:
   - wrong: {en: "Consensus alone prevents lost updates.", zh_CN: "有了共识就不会丢失更新。"}
     right: {en: "Consensus only puts writes in order. You need a condition to check that a write is still valid when it is applied.", zh_CN: "共识只给写入排顺序。一次写入能否跟在另一次之后，要由条件来决定。"}
+  - wrong: {en: "A write that timed out did not happen.", zh_CN: "超时的写入没有发生。"}
+    right: {en: "The write may already have happened, or it may still happen, so reading the key doesn’t settle it. Make the write conditional and include a unique marker. After a timeout, resend it unchanged until you get a response, and then look for the marker.", zh_CN: "写入可能已经发生，也可能稍后才发生，所以读一下这个键并不能断定。应当使用条件写入，并带上唯一的标记。超时后原样重发，直到收到应答，再去查标记。"}

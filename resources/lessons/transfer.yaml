@@ -7,6 +7,7 @@ about:
 minutes: 5
 looks: cells
 cluster: {nodes: 3}
+rewindable: true
 steps:
   - wait: "calm"
     show: {disc: term}
@@ -16,14 +17,21 @@ steps:
       en: "The leader, {leader}, needs an upgrade. If we simply killed it, clients would have to wait for an election."
       zh_CN: "{leader} 是领导者，但需要升级。如果为此杀死它，客户端就要等一次选举。"
     header: [leader]
+    show: {disc: term}
     point: ["node {leader}"]
   - remember: {boss: "leader", next: "follower", old: "term"}
-    ask: {en: "{boss} transfers leadership to {next}. Does that require an election?", zh_CN: "{boss} 把领导权移交给 {next}。这需要选举吗？"}
+    ask: {en: "{boss} leads term {old}, and transfers leadership to {next}. Which term will {next} lead?", zh_CN: "{boss} 是任期 {old} 的领导者，它把领导权移交给 {next}。{next} 会领导哪个任期？"}
+    pick: number
     choices:
-      - {en: "No, {boss} appoints it within the same term.", zh_CN: "不需要，{boss} 在本任期内直接指定。", right: "leader == next and term == old"}
-      - {en: "Yes, {next} starts one right away.", zh_CN: "需要，{next} 会立即发起选举。", right: "leader == next and term > old", expected: true}
-      - {en: "Yes, {next} starts one after its timeout.", zh_CN: "需要，{next} 等到超时再发起选举。"}
-    do: ["transfer {next}"]
+      - {value: "{old}", right: "term == old"}
+      - {value: "{old + 1}", right: "term == old + 1", expected: true}
+      - {value: "{old + 2}", right: "term == old + 2"}
+    task:
+      en: "Hand over: click {next} and choose “More” → “Transfer leadership”."
+      zh_CN: "进行移交：点击 {next}，选择“更多”→“把领导权移交给它”。"
+    next: {en: "Transfer to {next}", zh_CN: "移交给 {next}"}
+    solution: ["transfer {next}"]
+    done: "leader == next"
     wait: "leader == next and calm and term > old"
     say:
       en: "{boss} told {next} to campaign immediately. The term went from {old} to {term}, which shows that {next} was elected."
@@ -31,18 +39,24 @@ steps:
     header: [term]
     term: {en: "campaign", zh_CN: "竞选"}
     point: ["node {next}", "at {boss} message campaign-now to {next}"]
-  - first: {en: "We freeze {boss} for its upgrade, and a client writes x = 2.", zh_CN: "{boss} 停下来升级，一个客户端写入 x = 2。"}
-    do: ["pause {boss}", "at {next} put x 2"]
+  - task:
+      en: "Take the old leader down for its upgrade: click {boss} and choose “Freeze”."
+      zh_CN: "让旧领导者停下来升级：点击 {boss}，选择“冻结”。"
+    next: {en: "Freeze {boss}", zh_CN: "冻结 {boss}"}
+    solution: ["pause {boss}"]
+    done: "process(boss) == 'paused'"
+    do: ["at {next} put x 2"]
     wait: "process(boss) == 'paused' and disks_with('put x = 2') == 2 and commit(next) >= entry(next, 'put x = 2')"
     say:
-      en: "Writes continue without interruption while {boss} is offline."
-      zh_CN: "{boss} 现在可以休息了：写入没有停顿。"
+      en: "A client has written x = 2 without any delay, although {boss} is offline."
+      zh_CN: "{boss} 虽然停着，客户端写入 x = 2 却没有任何停顿。"
     point: ["client Alice", "node {boss}"]
-  - ask: {en: "{boss} is still frozen. Can {next} transfer leadership back to it?", zh_CN: "{boss} 停住不动。{next} 能把领导权交还给它吗？"}
+  - ask: {en: "{next} tries to transfer leadership back to the frozen {boss}. Who is the leader afterward?", zh_CN: "{next} 试图把领导权交还给冻结中的 {boss}。之后谁是领导者？"}
+    pick: node
     choices:
-      - {en: "Yes, {boss} is still a voting member.", zh_CN: "能，{boss} 仍然是投票成员。", right: "leader == boss"}
-      - {en: "No, the successor has to respond.", zh_CN: "不能，继任者要能应答。", right: "leader != boss", expected: true}
-      - {en: "No, a former leader can’t lead again.", zh_CN: "不能，卸任的领导者不能再当选。", position: 2}
+      - {value: "{boss}", right: "leader == boss"}
+      - {value: "{next}", right: "leader == next", expected: true}
+      - {en: "No one", zh_CN: "没有人", right: "leader == ''"}
     do: [{refused: "transfer {boss}"}]
     wait: "leader == next"
     say:
@@ -50,8 +64,8 @@ steps:
       zh_CN: "移交没有成功：继任者没有回音。等满一个选举超时，领导者就取消移交，继续领导。"
     point: ["action transfer", "node {next}", "node {boss}"]
   - task:
-      en: "Resume {boss} and make it the leader again without killing any node."
-      zh_CN: "唤醒 {boss}，不杀死任何节点，让它重新当上领导者。"
+      en: "The upgrade is done. Make {boss} the leader again, without killing any node."
+      zh_CN: "升级完成了。不杀死任何节点，让 {boss} 重新当上领导者。"
     hints:
       - {when: "stopped > 0", en: "A node has been killed. Choose “Start” from its menu, then continue.", zh_CN: "有节点被杀死了：在它的菜单里选择“启动”，再继续。"}
       - {when: "process(boss) == 'running' and leader != boss", en: "{boss} is back as a follower. Now choose “More” → “Transfer leadership” from its menu.", zh_CN: "{boss} 回来了，现在是跟随者。接着在它的菜单里选择“更多”→“把领导权移交给它”。"}

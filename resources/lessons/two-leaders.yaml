@@ -19,13 +19,24 @@ steps:
       zh_CN: "n1 有自己的一票和 n3 的一票，当选了。n2 还不知道。"
     header: [leader]
     point: ["at n1 votes", "at n3 votes"]
-  - ask: {en: "Now n2’s RequestVote reaches n3. Who ends up as leader?", zh_CN: "现在 n2 的 RequestVote 到了 n3。之后谁是领导者？"}
+  - ask: {en: "n2’s RequestVote is still in flight. If it reaches n3, how many leaders will this term have?", zh_CN: "n2 的 RequestVote 还在路上。如果它到了 n3，这个任期会有几个领导者？"}
+    pick: number
     choices:
-      - {en: "n1, because the earlier vote counts.", zh_CN: "n1，因为先投的那一票算数。", right: "role(n2) != 'leader'"}
-      - {en: "n2, because the later vote counts.", zh_CN: "n2，因为后投的那一票算数。", right: "role(n1) != 'leader'"}
-      - {en: "Both, because both votes count.", zh_CN: "两个都是，因为两票都算数。", right: "roles('leader') == 2", expected: true}
-    do: ["play two-leaders as light"]
-    wait: "roles('leader') == 2 and light == 'one-leader-a-term'"
+      - {value: "0", right: "roles('leader') == 0"}
+      - {value: "1", right: "roles('leader') == 1"}
+      - {value: "2", right: "roles('leader') == 2", expected: true}
+    task:
+      en: "Make n2 a leader too, in the same term as n1. To deliver a message, click it."
+      zh_CN: "让 n2 也当上领导者，而且和 n1 在同一个任期。点击一条消息，就可以送达它。"
+    hints:
+      - {when: "role(n2) == 'follower' or term(n2) != term(n1)", en: "n2 is no longer a candidate in n1’s term. Click “Reset this step”.", zh_CN: "n2 已经不是 n1 那个任期的候选人了。请点击“重置这一步”。"}
+      - {en: "n2 needs n3’s vote. First its request has to get to n3, and then the vote has to get back.", zh_CN: "n2 需要 n3 的一票。它的请求要先到 n3，选票还要送回来。"}
+    solution: ["play two-leaders"]
+    mistakes:
+      - ["hold n1 n3 --off"]
+      - ["hold n2 n3 --off"]
+    done: "roles('leader') == 2 and term(n1) == term(n2)"
+    wait: "roles('leader') == 2"
     say:
       en: "n3 has voted twice, so n1 and n2 each have a majority in the same term. This is split brain, and a safety check turns red."
       zh_CN: "n3 投了两次票，n1 和 n2 在同一个任期里都有了多数票。这就是脑裂，一项安全检查变红了。"
@@ -39,13 +50,19 @@ steps:
       en: "Once again, n1 is the leader and n2’s RequestVote is in flight to n3."
       zh_CN: "n1 又当选了，n2 的 RequestVote 又在去 n3 的路上。"
     point: ["node n1", "at n2 message vote-request to n3"]
-  - ask: {en: "n3 doesn’t know that n1 has won. Does it vote for n2?", zh_CN: "n3 还不知道 n1 已经当选。它会投给 n2 吗？"}
+  - ask: {en: "n3 doesn’t know that n1 has won. Which node will have its vote once n2’s request has arrived?", zh_CN: "n3 还不知道 n1 已经当选。n2 的请求到达之后，它的一票属于哪个节点？"}
+    pick: node
     choices:
-      - {en: "Yes, it doesn’t know of any leader.", zh_CN: "会，它还不知道有领导者。", right: "vote(n3) == n2"}
-      - {en: "No, it has already cast its vote in this term.", zh_CN: "不会，它在本任期已经投过票。", right: "vote(n3) == n1", expected: true}
-      - {en: "No, it first asks n1 whether it has won.", zh_CN: "不会，它要先问 n1 是否当选。", position: 2}
-    do: ["play two-leaders --with-rule as light"]
-    wait: "roles('leader') == 1 and light == ''"
+      - {value: "n1", right: "vote(n3) == n1", expected: true}
+      - {value: "n2", right: "vote(n3) == n2"}
+      - {value: "n3", right: "vote(n3) == n3"}
+    task:
+      en: "Click n2’s RequestVote, which is waiting on its way to n3, and choose “Deliver”."
+      zh_CN: "n2 的 RequestVote 正停在去 n3 的路上。点击它，选择“送达”。"
+    next: {en: "Deliver it to n3", zh_CN: "送达 n3"}
+    solution: ["hold n2 n3 --off"]
+    done: "rejected(n3) == n2"
+    wait: "roles('leader') == 1"
     say:
       en: "n3 rejects the request. Any two majorities share a node, and that node has only one vote."
       zh_CN: "n3 拒绝了。任何两个多数派都有共同的节点，而这个节点只有一票。"
@@ -59,7 +76,6 @@ review:
     say:
       en: "Forgetting a vote is as dangerous as voting twice."
       zh_CN: "忘掉自己投过票，和投两次票一样危险。"
-    replay: 5
   - ask: {en: "With the rule in place, can two nodes both believe they are the leader?", zh_CN: "有了这条规则，还会有两个节点同时自认为是领导者吗？"}
     choices:
       - {en: "No, the rule makes that impossible.", zh_CN: "不会，这条规则排除了这种情况。"}

@@ -2,8 +2,8 @@ place: 6.4
 number: 24
 title: {en: "Users and roles", zh_CN: "用户与角色"}
 about:
-  en: "Roles define who can read and write which keys, and users are granted roles. Nothing is enforced until you enable authentication."
-  zh_CN: "谁可以读写哪些键：权限写在角色里，角色授予用户，但在打开身份认证之前都不生效。"
+  en: "Who can read and write which keys? Set up a user and a role, and see what they protect."
+  zh_CN: "谁可以读写哪些键？创建一个用户和一个角色，看看它们能保护什么。"
 minutes: 7
 looks: cells
 cluster: {nodes: 1}
@@ -27,22 +27,28 @@ steps:
       - {en: "An error, because the client has no role.", zh_CN: "得到错误，因为它没有任何角色。", right: "seen == ''"}
       - {en: "The value, because nothing is enforced yet.", zh_CN: "得到值，因为现在还不检查权限。", right: "seen == 'secret'", expected: true}
       - {en: "An empty value, because the key is hidden.", zh_CN: "得到空值，因为这个键被隐藏了。", position: 1}
-    do: ["at n1 get exam/1 --client Anonymous as seen"]
+    do: ["at n1 get exam/1 --client Anonymous as seen", "at n1 user root chalk"]
     say:
       en: "It gets “{seen}”. The users and roles exist, but they aren’t enforced until authentication is enabled."
       zh_CN: "客户端读到了“{seen}”。用户和角色都有了，但在启用身份认证之前，没有人检查它们。"
     term: {en: "authentication", zh_CN: "身份认证"}
-    point: ["client Anonymous", "auth", "user ada"]
-  - do: ["at n1 user root chalk", "at n1 auth on"]
+    point: ["client Anonymous", "auth"]
+  - task:
+      en: "We have added the user root, with the password chalk. Type in the Console: etcdctl auth enable"
+      zh_CN: "我们添加了用户 root，密码是 chalk。在控制台输入：etcdctl auth enable"
+    type: "etcdctl auth enable"
+    solution: ["at n1 auth on"]
+    done: "entry(n1, 'auth enable') > 0"
     say:
-      en: "Authentication is now enabled. We had to create a root user with full access first, or no one could ever disable it."
-      zh_CN: "身份认证打开了。先要有一个什么都能做的用户 root，否则以后谁也关不掉它。"
+      en: "Authentication is now enabled. It needs a root user with full access, or no one could ever disable it."
+      zh_CN: "身份认证启用了。这需要先有一个拥有全部权限的用户 root，否则以后谁也关不掉它。"
     point: ["auth", "user root"]
-  - ask: {en: "ada logs in with her user name and password. What can she read?", zh_CN: "ada 报上用户名和密码。她能读到什么？"}
+  - ask: {en: "ada logs in with her user name and password. How many of the two keys can she read?", zh_CN: "ada 用自己的用户名和密码登录。两个键里，她能读几个？"}
+    pick: number
     choices:
-      - {en: "Both notes/1 and exam/1", zh_CN: "notes/1 和 exam/1 都能读"}
-      - {en: "notes/1 but not exam/1", zh_CN: "能读 notes/1 而不能读 exam/1", right: "note == 'Raft'", expected: true}
-      - {en: "Neither notes/1 nor exam/1", zh_CN: "notes/1 和 exam/1 都不能读", right: "note == ''"}
+      - {value: "0"}
+      - {value: "1", right: "note == 'Raft'", expected: true}
+      - {value: "2"}
     do: ["at n1 get notes/1 --user ada:pen --client 'ada (1)' as note", {refused: "at n1 get exam/1 --user ada:pen --client 'ada (2)' as never"}]
     say:
       en: "She reads “{note}” from notes/1, but exam/1 is denied because none of her roles has permission to read it."
@@ -57,12 +63,12 @@ steps:
     show: {picture: store, layers: [chart]}
   - remember: {before: "revision"}
     task:
-      en: "Copy the etcdctl command from the “Node” tab, and write a key under notes/. Which works: --user ada:pen or --user root:chalk?"
-      zh_CN: "复制“节点”标签页里的 etcdctl 命令，写一个以 notes/ 开头的键。--user ada:pen 和 --user root:chalk，哪个能成功？"
+      en: "Write a key under notes/, without disabling authentication. The users are ada:pen and root:chalk."
+      zh_CN: "不关闭身份认证，写一个以 notes/ 开头的键。现有的用户是 ada:pen 和 root:chalk。"
     hints:
       - {when: "entry(n1, 'auth disable') > entry(n1, 'auth enable')", en: "Authentication is disabled, so no permission is checked. Run etcdctl auth enable.", zh_CN: "身份认证已关闭，权限不会被检查。请执行 etcdctl auth enable。"}
       - {when: "revision > before", en: "The store changed, but nothing was written under notes/. Try put notes/2 hello.", zh_CN: "存储变了，但 notes/ 下没有写入。试试 put notes/2 hello。"}
-      - {en: "Add --user root:chalk to the command, followed by put notes/2 hello.", zh_CN: "给命令加上 --user root:chalk，后面再写 put notes/2 hello。"}
+      - {en: "To log in, add --user NAME:PASSWORD to the command.", zh_CN: "要登录，就给命令加上 --user 用户名:密码。"}
       - {en: "Or give ada write access: etcdctl --user root:chalk role grant-permission student readwrite notes/ --prefix", zh_CN: "或者让 ada 可以写：etcdctl --user root:chalk role grant-permission student readwrite notes/ --prefix"}
     solution: ["at n1 auth on --user root:chalk", "at n1 put notes/2 hello --user root:chalk"]
     mistakes:
@@ -75,7 +81,7 @@ steps:
       en: "The write created revision {revision}. root can write any key, but ada can write under notes/ only if root gives her role that permission."
       zh_CN: "这次写入产生了修订版本（revision）{revision}。root 可以写任何键；ada 要写 notes/，必须先由 root 给她的角色授权。"
     header: [revision]
-    show: {tab: "node", select: "n1"}
+    show: {tab: console, select: n1}
     point: ["user root", "user ada"]
 review:
   - ask: {en: "ada is granted a second role, which can read exam/. What can she read now?", zh_CN: "ada 又得到一个可以读 exam/ 的角色。这时她能读什么？"}
@@ -98,7 +104,7 @@ review:
     say: {en: "etcd never silently filters a range, because the client would mistake the partial result for the whole.", zh_CN: "etcd 不会悄悄过滤范围里的键，否则客户端会把部分结果误当成全部。"}
 plan:
   - {minutes: 5, en: "Who is allowed into which rooms in this building? How is that recorded?", zh_CN: "在这所学校里，谁可以进哪个房间？这是怎样记录的？"}
-  - {minutes: 20, en: "Run the lesson with etcdctl open in a terminal alongside it.", zh_CN: "上这一课，旁边的终端里打开 etcdctl。"}
+  - {minutes: 20, en: "Run the lesson. Let a student type the commands.", zh_CN: "上这一课，请一名学生输入命令。"}
   - {minutes: 10, en: "Design the roles for a shop with a checkout, a stockroom and an accounting office. Who needs to write what?", zh_CN: "为一家商店规划角色：收银、库存、财务。谁需要写什么？"}
   - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:

@@ -20,24 +20,31 @@ steps:
     term: {en: "synced", zh_CN: "synced"}
     show: {picture: watch, select: "{node}", layers: [stream, synced], accent: synced}
     point: ["layer synced"]
-  - first: {en: "Another client writes x = 4.", zh_CN: "另一个客户端写入 x = 4。"}
-    do: ["put x 4", "at {node} await w 1 as events"]
+  - task:
+      en: "Change the watched key. Type in the Console: etcdctl put x 4"
+      zh_CN: "修改被监听的键。在控制台输入：etcdctl put x 4"
+    type: "etcdctl put x 4"
+    solution: ["put x 4"]
+    done: "value(node, 'x') == '4'"
+    do: ["at {node} await w 1 as events"]
     say:
       en: "As soon as the node applied the write, it sent the event x = 4 to the watching client. The client didn’t have to poll."
       zh_CN: "节点一应用这次写入，就把事件 x = 4 发给了正在监听的客户端。客户端不必轮询。"
     term: {en: "event", zh_CN: "事件"}
     show: {accent: stream}
     point: ["key x = 4"]
-  - ask: {en: "Another client watches x, starting from revision 2. What will it receive?", zh_CN: "另一个客户端从修订版本 2 开始监听键 x。它会收到什么？"}
+  - ask: {en: "Another client watches x, starting from revision 2. How many events will it get before the next write?", zh_CN: "另一个客户端从修订版本 2 开始监听 x。在下一次写入之前，它会收到几个事件？"}
+    pick: number
     choices:
-      - {en: "No past changes, just the new ones", zh_CN: "没有过去的变更，只有新的变更", right: "watchers(node, 'unsynced') == 0"}
-      - {en: "The past changes, then the new ones", zh_CN: "先是过去的变更，再是新的变更", right: "watchers(node, 'unsynced') >= 1", expected: true, position: 1}
-      - {en: "The current value, then new changes", zh_CN: "先是当前的值，再是新的变更", position: 2}
+      - {value: "0"}
+      - {value: "1"}
+      - {value: "3"}
+      - {value: "4", right: "watchers(node, 'unsynced') >= 1", expected: true}
     do: ["stall catch-up {node}", "at {node} watch x --from 2 as past"]
     wait: "watchers(node) >= 2"
     say:
-      en: "The new watcher is unsynced, because it needs the past changes first. Catching up usually takes milliseconds, so we’ve stalled it."
-      zh_CN: "新的 watcher 要先收到过去的变更，所以位于 unsynced 组。追赶通常只要几毫秒，因此我们把它暂停了。"
+      en: "The new watcher needs the four past changes first, so it is unsynced. Catching up usually takes milliseconds, so we’ve stalled it."
+      zh_CN: "新的 watcher 要先收到过去的四次变更，所以位于 unsynced 组。追赶通常只要几毫秒，因此我们把它暂停了。"
     term: {en: "unsynced", zh_CN: "unsynced"}
     show: {layers: [stream, synced, unsynced], accent: unsynced, pending: "watch x --rev=2"}
     point: ["layer unsynced"]
@@ -65,13 +72,31 @@ steps:
     term: {en: "range watcher", zh_CN: "范围 watcher"}
     show: {layers: [keys], accent: keys}
     point: ["layer keys"]
-  - first: {en: "Another client writes job/2 = go.", zh_CN: "另一个客户端写入 job/2 = go。"}
-    do: ["put job/2 go", "at {node} await one 1 as events", "at {node} await jobs 2 as events"]
+  - ask: {en: "A client is about to write job/2 = go. How many of the three watchers will get an event?", zh_CN: "一个客户端马上要写入 job/2 = go。三个 watcher 里有几个会收到事件？"}
+    pick: number
+    choices:
+      - {value: "0"}
+      - {value: "1"}
+      - {value: "2", right: "events >= 2", expected: true}
+      - {value: "3"}
+    task:
+      en: "Try it. Type in the Console: etcdctl put job/2 go"
+      zh_CN: "试试看。在控制台输入：etcdctl put job/2 go"
+    type: "etcdctl put job/2 go"
+    solution: ["put job/2 go"]
+    done: "value(node, 'job/2') == 'go'"
+    do: ["at {node} await one 1 as events", "at {node} await jobs 2 as events"]
     say:
       en: "One change fans out to every watcher that covers its key. Two clients received job/2 = go, and the client watching x did not."
       zh_CN: "一次变更会分发给所有监听这个键的 watcher。两个客户端收到了 job/2 = go，监听 x 的客户端没有收到。"
     show: {layers: [stream, keys], accent: stream}
     point: ["key job/2 = go"]
+  - say:
+      en: "To find those watchers quickly, a node keeps key watchers in a hash map, and range watchers in an interval tree, which is searched by key."
+      zh_CN: "为了很快找到这些 watcher，节点把单键 watcher 放在哈希表里，把范围 watcher 放在区间树里，按键查找。"
+    term: {en: "interval tree", zh_CN: "区间树"}
+    show: {layers: [keys], accent: keys}
+    point: ["layer keys"]
   # The large values fill the connection's buffers. These 120 writes can't fill the queue, which holds 130 batches.
   - first: {en: "The range watcher’s client stops reading, but its keys keep changing.", zh_CN: "范围 watcher 的客户端不再读取，但它监听的键还在不断变更。"}
     do:
@@ -103,11 +128,12 @@ steps:
     term: {en: "victim", zh_CN: "victim"}
     show: {layers: [stream, synced, victim, queues], accent: victim}
     point: ["layer victim"]
-  - ask: {en: "The slow client reads again. How many of the 2,000 events are lost?", zh_CN: "慢客户端又开始读取。2000 个事件里，它丢了多少？"}
+  - ask: {en: "The slow client reads again. How many of the 2,000 events are lost?", zh_CN: "慢客户端又开始读取。2000 个事件里，它丢了几个？"}
+    pick: number
     choices:
-      - {en: "Those that didn’t fit in the queue", zh_CN: "丢了队列里放不下的那些", right: "all_events < 2000"}
-      - {en: "Not a single one of the events", zh_CN: "这些事件一个也没有丢", right: "all_events >= 2000", expected: true}
-      - {en: "All but the newest for each key", zh_CN: "除了每个键最新的都丢了"}
+      - {value: "0", right: "2000 - all_events == 0", expected: true}
+      - {value: "130", right: "2000 - all_events == 130"}
+      - {value: "1870", right: "2000 - all_events == 1870"}
     do: ["at {node} read jobs", "at {node} await jobs 2000 as all_events"]
     wait: "watchers(node, 'victim') + watchers(node, 'unsynced') + queued(node) + blocked(node) == 0"
     say:
@@ -128,12 +154,18 @@ steps:
       - {en: "It gets the changes that remain.", zh_CN: "它会收到剩下的变更。", right: "watchers(node, 'canceled') == 0"}
       - {en: "The node cancels its watch with an error.", zh_CN: "它的监听会被取消并报错。", right: "watchers(node, 'canceled') >= 1", expected: true}
       - {en: "It gets the old changes from the WAL.", zh_CN: "它会从 WAL 收到旧的变更。", position: 1}
+    task:
+      en: "Try it. Type in the Console: etcdctl watch x --rev=2"
+      zh_CN: "试试看。在控制台输入：etcdctl watch x --rev=2"
+    type: "etcdctl watch x --rev=2"
+    solution: ["at {node} watch x --from 2 as tried"]
+    done: "watchers(n1, 'canceled') >= 1 or watchers(n2, 'canceled') >= 1 or watchers(n3, 'canceled') >= 1"
     do: ["at {node} watch x --from 2 as late"]
     wait: "watchers(node, 'canceled') >= 1"
     say:
       en: "The node canceled the watcher with an error rather than skip changes. The client must read the current value, then watch from there."
       zh_CN: "节点不会跳过变更，而是取消这个 watcher 并返回错误。客户端要先读取当前的值，再从那里继续监听。"
-    show: {pending: "watch x --rev=2"}
+    show: {accent: compaction}
     point: ["layer compaction"]
   - remember: {near: "follower(1)"}
     do: ["at {node} cancel w", "at {near} watch x as nearby", "pace classroom"]
@@ -144,8 +176,8 @@ steps:
       zh_CN: "现在有个客户端在跟随者 {near} 上监听 x。我们放慢网络，另一个客户端写入 x = 7。"
     do: ["at {leader} put x 7", "at {near} await nearby 1 as events"]
     say:
-      en: "{near} sent the event only after the entry was committed and applied. A watching client never sees an uncommitted write."
-      zh_CN: "条目提交并应用之后，{near} 才发出事件。监听的客户端绝不会看到未提交的写入。"
+      en: "{near} learned of the commit, applied the entry itself, and only then sent the event. A client never sees an uncommitted write."
+      zh_CN: "{near} 得知条目已提交，自己应用了它，然后才发出事件。客户端绝不会看到未提交的写入。"
     header: [commit]
     point: ["trail x = 7", "node {near}"]
   # The Watches tab connects to the first node that is up.
@@ -154,15 +186,15 @@ steps:
     show: {picture: ring}
   - remember: {mark: "revision"}
     task:
-      en: "Create your own watch in the “Watches” tab, then change a key that it covers."
-      zh_CN: "在“监听”标签页中自己创建一个监听，然后修改它监听的键。"
+      en: "Get a watcher of your own to report a change. The “Watches” tab can create one."
+      zh_CN: "让你自己的一个 watcher 报告一次变更。可以在“监听”标签页里创建它。"
     hints:
       - when: "watching('*') > 0 and revision > mark"
         en: "Your watcher hasn’t seen a change yet. It only reports later writes to the keys that it covers, so write one of those."
         zh_CN: "你的 watcher 还没有收到变更。它只报告此后对所监听的键的写入，请写入其中一个键。"
       - when: "watching('*') > 0"
-        en: "Your watcher is waiting for a change. Press C to open the Faults panel, and write a key that it covers."
-        zh_CN: "你的 watcher 正在等待变更。按 C 打开故障面板，写入一个它监听的键。"
+        en: "Your watcher is waiting for a change. Write a key that it covers, for example in the “Console” tab."
+        zh_CN: "你的 watcher 正在等待变更。请写入一个它监听的键，例如在“控制台”标签页里。"
       - {en: "Enter a key or prefix in the tab’s text field, then choose “Watch”.", zh_CN: "在标签页的输入框中输入一个键或前缀，然后选择“监听”。"}
     solution: ["at n1 watch mine as mine", {until: "watchers(n1) >= 1"}, "put mine 1"]
     mistakes:

@@ -7,6 +7,7 @@ about:
 minutes: 6
 looks: cells
 cluster: {nodes: 1}
+rewindable: true
 steps:
   - wait: "calm"
   - first: {en: "We start with one node, a process on this machine. A client writes x = 8.", zh_CN: "先从一个节点开始，它是本机上的一个进程。一个客户端写入 x = 8。"}
@@ -23,17 +24,26 @@ steps:
       - {en: "It gets 8 from the disk.", zh_CN: "从磁盘得到 8。"}
       - {en: "It gets no response at all.", zh_CN: "得不到任何应答。", right: "process(n1) == 'stopped'", position: 1}
       - {en: "It gets an empty value.", zh_CN: "得到一个空的值。"}
-    do: ["kill n1", {refused: "at n1 get x as seen"}]
+    task:
+      en: "Crash the node: click n1 and choose “Kill”."
+      zh_CN: "让节点宕机：点击 n1，选择“杀死”。"
+    next: {en: "Kill n1", zh_CN: "杀死 n1"}
+    solution: ["kill n1"]
+    done: "process(n1) == 'stopped'"
+    do: [{refused: "at n1 get x as seen"}]
     wait: "process(n1) == 'stopped'"
     say:
       en: "There is no response. When everything depends on one node, that node is a single point of failure."
       zh_CN: "没有任何应答。如果一切都依赖一个节点，这个节点就是单点故障。"
     term: {en: "single point of failure", zh_CN: "单点故障"}
     point: ["client Alice"]
-  - first: {en: "Now we restart n1. Is x still there?", zh_CN: "重新启动 n1。x 还在吗？"}
-    do: ["start --node n1"]
-    wait: "process(n1) == 'running' and calm"
-  - do: ["at n1 get x as seen"]
+  - task:
+      en: "See whether x is still there: click n1 and choose “Start”."
+      zh_CN: "看看 x 还在不在：点击 n1，选择“启动”。"
+    next: {en: "Start n1", zh_CN: "启动 n1"}
+    solution: ["start --node n1"]
+    done: "process(n1) == 'running'"
+    do: [{until: "calm"}, "at n1 get x as seen"]
     wait: "seen == '8'"
     say:
       en: "x is {seen}. The value was safe on disk, but no one could read it while n1 was down."
@@ -53,7 +63,12 @@ steps:
       - {en: "Yes, it still has a complete copy of the data.", zh_CN: "可以，它那里仍然有全部的数据。"}
       - {en: "No, the other node may just be unreachable.", zh_CN: "不可以，对方也许只是断了网。", right: "roles('leader') == 0"}
       - {en: "No, some keys may be only on the other node.", zh_CN: "不可以，有些键也许只存在对方那里。"}
-    do: ["kill {second}"]
+    task:
+      en: "Crash the second node: click {second} and choose “Kill”."
+      zh_CN: "让第二个节点宕机：点击 {second}，选择“杀死”。"
+    next: {en: "Kill {second}", zh_CN: "杀死 {second}"}
+    solution: ["kill {second}"]
+    done: "process(second) == 'stopped'"
     wait: "roles('leader') == 0 and process(second) == 'stopped'"
     hold: timers
     say:
@@ -61,23 +76,29 @@ steps:
       zh_CN: "n1 不再接受写入：{second} 也许还活着，只是网线断了。如果两边各写各的，x 就可能有两个值。"
     point: ["members", "node n1"]
   - first: {en: "{second} comes back, and a third node joins.", zh_CN: "{second} 回来了，第三个节点也加入。"}
-    do: ["start --node {second}"]
-    wait: "running == 2 and calm"
-  - do: ["add"]
+    do: ["start --node {second}", {until: "running == 2 and calm"}, "add"]
     wait: "members == 3 and running == 3 and calm"
     within: 60s
     say:
-      en: "With three nodes, any two form a majority, also called a quorum. Now the cluster can afford to lose one."
-      zh_CN: "现在有三个节点，任意两个就是多数派（quorum），所以可以缺一个。"
+      en: "With three nodes, any two form a majority, also called a quorum."
+      zh_CN: "现在有三个节点，任意两个就是多数派，也叫法定人数（quorum）。"
     term: {en: "majority", zh_CN: "多数派"}
     point: ["members"]
   - remember: {third: "newest"}
-    ask: {en: "{third} crashes. Can the other two keep working?", zh_CN: "{third} 宕机了。另外两个能继续工作吗？"}
+    ask: {en: "{third} crashes, and then a client writes x = 9. On how many disks will x = 9 be committed?", zh_CN: "{third} 宕机后，一个客户端写入 x = 9。它提交时会在几块磁盘上？"}
+    pick: number
     choices:
-      - {en: "Yes, two of three are a quorum.", zh_CN: "能，三个里有两个就够了。", right: "leader != '' and process(third) == 'stopped'", expected: true}
-      - {en: "No, they have to wait for {third}.", zh_CN: "不能，它们必须等 {third} 回来。", right: "leader == ''"}
-      - {en: "No, they are limited to reads.", zh_CN: "不能，它们只能读取。", position: 2}
-    do: ["kill {third}", "put x 9"]
+      - {value: "1", right: "disks_with('put x = 9') == 1"}
+      - {value: "2", right: "disks_with('put x = 9') == 2", expected: true}
+      - {value: "3", right: "disks_with('put x = 9') == 3"}
+      - {en: "It is never committed", zh_CN: "它提交不了"}
+    task:
+      en: "Crash the third node: click {third} and choose “Kill”."
+      zh_CN: "让第三个节点宕机：点击 {third}，选择“杀死”。"
+    next: {en: "Kill {third}", zh_CN: "杀死 {third}"}
+    solution: ["kill {third}"]
+    done: "process(third) == 'stopped'"
+    do: ["put x 9"]
     wait: "process(third) == 'stopped' and leader != '' and calm and disks_with('put x = 9') == 2"
     say:
       en: "The write x = 9 succeeds. Two of the three nodes have it, so any majority includes a node that does. This is consensus."
@@ -85,12 +106,12 @@ steps:
     term: {en: "consensus", zh_CN: "共识"}
     point: ["entry put x = 9"]
   - task:
-      en: "Bring {third} back: click it and choose “Start”."
-      zh_CN: "让 {third} 回来：点击它，选择“启动”。"
+      en: "Get x = 9 onto all three disks."
+      zh_CN: "让三块磁盘都存下 x = 9。"
     hints:
       - {when: "stopped > 1", en: "One node out of three is not a majority. Start all the crossed-out nodes.", zh_CN: "三个里只剩一个，不是多数派。把画着叉的都启动。"}
       - {when: "paused > 0 or in_touch < running", en: "The nodes must be able to talk to each other. Choose “Resume” for a frozen node, and press H to heal the links.", zh_CN: "节点之间要能互相联系。对冻结的节点选择“解冻”，再按 H 修复链路。"}
-      - {en: "The stopped node is the one that’s crossed out.", zh_CN: "停止的节点画着叉。"}
+      - {en: "Which node lacks x = 9, and why? Click it.", zh_CN: "哪个节点没有 x = 9？为什么？点击它看看。"}
     solution: ["start --node {third}"]
     mistakes:
       - ["restart {second}"]
@@ -119,7 +140,6 @@ review:
       - {en: "Each must include the current leader.", zh_CN: "每个多数派都包含领导者。", position: 1}
       - {en: "Each cluster has an odd number of nodes.", zh_CN: "集群的节点数是奇数。", position: 1}
     say: {en: "Two groups that each contain more than half must overlap, and the shared node knows what was decided.", zh_CN: "两组都超过一半，就必有重叠：重叠的节点知道已经决定了什么。"}
-    replay: 9
 plan:
   - {minutes: 10, en: "Ask the class what would happen to their data if their laptop died right now.", zh_CN: "先问学生：如果这台电脑现在坏了，你的数据在哪里？"}
   - {minutes: 15, en: "Run the lesson. Have the class vote before each reveal.", zh_CN: "上这一课；每次揭晓前先让大家投票。"}

@@ -11,8 +11,14 @@ steps:
   - wait: "calm"
     show: {picture: "disk", layers: ["tape"]}
   - remember: {boss: "leader"}
-    first: {en: "A client writes x = 5. Let’s follow this request all the way to the disk.", zh_CN: "一个客户端写入 x = 5。我们跟着这个请求，一直走到磁盘。"}
-    do: ["stall backend {boss}", {until: "stalled(boss, 'backend') and saved(boss) == applied(boss)"}, "at {boss} put x 5"]
+    do: ["stall backend {boss}"]
+    wait: "stalled(boss, 'backend') and saved(boss) == applied(boss)"
+  - task:
+      en: "Let’s follow a write all the way to the disk. Type in the Console: etcdctl put x 5"
+      zh_CN: "我们跟着一次写入，一直走到磁盘。在控制台输入：etcdctl put x 5"
+    type: "etcdctl put x 5"
+    solution: ["at {boss} put x 5"]
+    done: "entry(boss, 'put x = 5') > 0"
     wait: "disks_with('put x = 5') == 3 and calm"
     say:
       en: "{boss} has turned the request into a log entry, which holds the command, the current term and the next free index."
@@ -43,7 +49,7 @@ steps:
       en: "Then {boss} applies the entry to its store, in memory, and responds. The store is saved to a file, the backend, only later. We’ve stalled that."
       zh_CN: "接着，{boss} 把条目应用到内存中的存储，并应答客户端。存储稍后才保存到后端（backend）文件，我们暂停了这一步。"
     show: {layers: [stores], accent: stores}
-    point: ["key x = 5", "client Alice"]
+    point: ["key x = 5"]
   - first: {en: "A client writes a = 1.", zh_CN: "一个客户端写入 a = 1。"}
     do: ["at {boss} put a 1"]
     wait: "disks_with('put a = 1') == 3 and calm"
@@ -54,12 +60,18 @@ steps:
     show: {layers: ["stores"]}
     point: ["layer stores"]
   - remember: {base: "saved(boss)"}
-    ask: {en: "Both writes were acknowledged. We kill all three nodes. What survives?", zh_CN: "两次写入都已得到应答。现在杀死全部三个节点，还剩下什么？"}
+    ask: {en: "Both writes were acknowledged. If all three nodes are killed now, how many of the two survive?", zh_CN: "两次写入都已得到应答。如果现在杀死全部三个节点，其中几次能留下来？"}
+    pick: number
     choices:
-      - {en: "None of the writes", zh_CN: "两次写入都不剩", right: "disks_with('put a = 1') == 0"}
-      - {en: "Every acknowledged write", zh_CN: "得到应答的写入都还在", right: "disks_with('put a = 1') > 0", expected: true}
-      - {en: "Only what the backend saved", zh_CN: "只剩后端保存的内容", position: 1}
-    do: ["kill n1", "kill n2", "kill n3"]
+      - {value: "0"}
+      - {value: "1"}
+      - {value: "2", right: "disks_with('put a = 1') > 0", expected: true}
+    task:
+      en: "Kill all three nodes: click each one and choose “Kill”."
+      zh_CN: "杀死全部三个节点：逐个点击，选择“杀死”。"
+    next: {en: "Kill all three", zh_CN: "杀死全部三个"}
+    solution: ["kill n1", "kill n2", "kill n3"]
+    done: "stopped == 3"
     wait: "stopped == 3 and disks_with('put x = 5') == 3 and disks_with('put a = 1') == 3"
     say:
       en: "kill -9 has ended all three processes, and everything they held in memory is gone. Both writes are still in all three WALs."
@@ -71,8 +83,12 @@ steps:
       zh_CN: "{boss} 内存中的存储丢了，后端又只保存到索引 {base}。在这个节点上，x = 5 和 a = 1 现在只存在于 WAL 里。"
     show: {select: "{boss}", layers: ["tape", "stores"], accent: "stores"}
     point: ["entry put x = 5", "entry put a = 1"]
-  - first: {en: "We restart only {boss}, so it can’t get any help from the other nodes.", zh_CN: "我们只重启 {boss}，这样它得不到其他节点的任何帮助。"}
-    do: ["start --node {boss}"]
+  - task:
+      en: "Restart only one node, so that it gets no help: click {boss} and choose “Start”."
+      zh_CN: "只重启一个节点，让它得不到任何帮助：点击 {boss}，选择“启动”。"
+    next: {en: "Start {boss}", zh_CN: "启动 {boss}"}
+    solution: ["start --node {boss}"]
+    done: "process(boss) == 'running'"
     wait: "replayed(boss) > 0 and saved(boss) >= entry(boss, 'put x = 5') and applied(boss) < entry(boss, 'put a = 1')"
     say:
       en: "{boss} skipped the entries up to {base}, its old consistent index, and replayed x = 5: it read the entry from the WAL and applied it again."
@@ -105,11 +121,11 @@ steps:
       - {background: "at {now} put y 6 --client Alice"}
       - {until: "logs_with('put y = 6') == 3 and written(n1) == last(n1) and written(n2) == last(n2) and written(n3) == last(n3)"}
       - {background: "at {now} put z 7 --client Bob"}
-    hold: timers
     wait: "logs_with('put y = 6') == 3 and logs_with('put z = 7') == 3 and disks_with('put y = 6') == 0"
+    hold: timers
     say:
-      en: "We have stalled every fsync. {now} has written y = 6 and is waiting for its fsync, and z = 7 is queued behind it. Neither is acknowledged."
-      zh_CN: "我们卡住了所有 fsync。{now} 已经写出 y = 6，正在等 fsync 完成，z = 7 排在它后面。两次写入都没有得到应答。"
+      en: "We have stalled every fsync. {now} has written y = 6 to its file, but the fsync hasn’t finished. z = 7 is still waiting in its memory."
+      zh_CN: "我们卡住了所有 fsync。{now} 已经把 y = 6 写进文件，但 fsync 还没完成。z = 7 还在它的内存里等着。"
     show: {picture: "disk", select: "{now}", layers: ["tape"], keys: ["y"]}
     point: ["entry put y = 6", "entry put z = 7"]
   - ask: {en: "We kill all three nodes again, before any fsync completes. Does y = 6 survive?", zh_CN: "fsync 还没完成，我们就再次杀死全部三个节点。y = 6 还在吗？"}
@@ -117,7 +133,12 @@ steps:
       - {en: "No, its fsync didn’t complete.", zh_CN: "不在，它的 fsync 还没有完成。", right: "written(now) < entry(now, 'put y = 6')"}
       - {en: "Yes, the operating system has it.", zh_CN: "还在，操作系统已经拿到了它。", right: "written(now) >= entry(now, 'put y = 6')", expected: true}
       - {en: "No, a restart drops uncommitted entries.", zh_CN: "不在，重启会丢弃未提交的条目。", position: 2}
-    do: ["kill n1", "kill n2", "kill n3"]
+    task:
+      en: "Kill all three nodes again: click each one and choose “Kill”."
+      zh_CN: "再次杀死全部三个节点：逐个点击，选择“杀死”。"
+    next: {en: "Kill all three", zh_CN: "杀死全部三个"}
+    solution: ["kill n1", "kill n2", "kill n3"]
+    done: "stopped == 3"
     wait: "stopped == 3"
     say:
       en: "kill -9 ends the process, not the machine. The operating system still has y = 6, but z = 7 never left the process and is gone."
@@ -133,18 +154,18 @@ steps:
     do: ["disk heal n1", "disk heal n2", "disk heal n3", "start"]
     wait: "running == 3 and calm and disks_with('put y = 6') == 3 and logs_with('put z = 7') == 0"
     say:
-      en: "y = 6 is now committed, and z = 7 is gone. A client that gets no response can’t tell which of these two things happened to its write."
-      zh_CN: "y = 6 现在提交了，z = 7 则不见了。客户端没有收到应答时，无法知道自己的写入是哪一种结局。"
+      en: "y = 6 is now committed, and z = 7 is in no WAL. Neither client got a response, so neither can tell what became of its write."
+      zh_CN: "y = 6 现在提交了，z = 7 则不在任何 WAL 里。两个客户端都没有收到应答，所以都不知道自己的写入结局如何。"
     show: {layers: ["commit"], accent: "commit"}
     point: ["entry put y = 6", "client Alice", "client Bob"]
   - remember: {last_one: "revision"}
     task:
-      en: "Press C to open the Faults panel, and write k = 9. Then look for your key and value among the bytes of the new record."
-      zh_CN: "按 C 打开故障面板，写入 k = 9。然后在新记录的字节里找出你的键和值。"
+      en: "Get a record with the key k and the value 9 into the WAL, any way you like."
+      zh_CN: "用任何办法，让 WAL 里出现一条键为 k、值为 9 的记录。"
     hints:
-      - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. Start or resume a node in the “Ring” view, or press H to heal the links.", zh_CN: "三个里要有两个在运行才能写入。请在“环形”视图里启动或解冻一个节点，或者按 H 修复链路。"}
-      - {when: "revision > last_one and logs_with('put k = 9') == 0", en: "That was a different write. Use the key k and the value 9.", zh_CN: "刚才写入的不是它。键要填 k，值要填 9。"}
-      - {en: "In the Faults panel, enter the key k and the value 9, and click “Put”.", zh_CN: "在故障面板里输入键 k 和值 9，然后点击“写入”。"}
+      - {when: "in_touch < majority", en: "Two of the three nodes must be up. Start or resume a node in the “Ring” view, or press H to heal the links.", zh_CN: "三个里要有两个在运行。请在“环形”视图里启动或解冻一个节点，或者按 H 修复链路。"}
+      - {when: "revision > last_one and logs_with('put k = 9') == 0", en: "That was a different write. Use the key k and the value 9.", zh_CN: "刚才写入的不是它。键要用 k，值要用 9。"}
+      - {en: "Any write becomes a record. In the Console, try etcdctl put.", zh_CN: "每次写入都会成为一条记录。在控制台里试试 etcdctl put。"}
     solution: ["put k 9"]
     mistakes:
       - ["put k 8"]
@@ -153,8 +174,20 @@ steps:
     say:
       en: "0x6b is the key k, and 0x39 is the value 9. Nothing in the record says “committed”, because it was written before the entry was committed."
       zh_CN: "0x6b 是键 k，0x39 是值 9。记录里没有“已提交”的标记，因为写下它的时候，条目还没有提交。"
-    show: {layers: ["record"], accent: "record", keys: ["k"]}
+    show: {tab: console, layers: ["record"], accent: "record", keys: ["k"]}
     point: ["layer record"]
+  - remember: {place: "entry(leader, 'put x = 5')"}
+    ask: {en: "This is the WAL workspace. Find the record of your first write, x = 5. What is its index?", zh_CN: "这是 WAL 工作区。找到你第一次写入 x = 5 的那条记录。它的索引是多少？"}
+    pick: number
+    choices:
+      - {value: "{place}", right: "place == place", expected: true}
+      - {value: "{place + 1}", right: "place == place + 1"}
+      - {value: "{place + 2}", right: "place == place + 2"}
+    say:
+      en: "x = 5 is entry {place}. Select any record to see what its fields mean, and what it did to the store."
+      zh_CN: "x = 5 是条目 {place}。选中任意一条记录，就能看到各字段的含义，以及它对存储做了什么。"
+    show: {workspace: wal, layers: [tape], keys: [x]}
+    point: ["layer tape"]
 review:
   - ask: {en: "When can a follower acknowledge an entry?", zh_CN: "跟随者什么时候可以确认一个条目？"}
     choices:
@@ -162,21 +195,20 @@ review:
       - {en: "Once it has fsynced the entry.", zh_CN: "让这个条目落盘以后。", right: true}
       - {en: "Once it has applied the entry.", zh_CN: "应用了这个条目以后。"}
     say: {en: "An acknowledgment is a promise that must survive even a power failure.", zh_CN: "确认是一个承诺，断电也不能让它失效。"}
-    replay: 5
   - ask: {en: "Besides entries, what must be on disk?", zh_CN: "除了条目，还有什么必须落盘？"}
     choices:
       - {en: "The node’s term and its vote", zh_CN: "节点当前的任期和选票", right: true}
       - {en: "The followers’ match indexes", zh_CN: "各个跟随者的匹配索引"}
       - {en: "The name of the current leader", zh_CN: "当前领导者的名字", position: 1}
     say: {en: "A node that forgot its vote could vote twice in the same term.", zh_CN: "忘记自己投过票的节点，可能在一个任期里投两次。"}
-    replay: 3
+    replay: 4
   - ask: {en: "A power failure leaves a torn record at the end of the WAL. What does the node do?", zh_CN: "断电使 WAL 末尾的记录残缺。节点会怎么做？"}
     choices:
       - {en: "It drops the record and carries on.", zh_CN: "截掉这条记录，继续工作。", right: true}
       - {en: "It deletes the WAL and starts over.", zh_CN: "删除整个 WAL，从头开始。"}
       - {en: "It repairs the record from its checksum.", zh_CN: "根据校验和，修复这条记录。", position: 1}
     say: {en: "A torn record was never acknowledged, so it is safe to drop. If an earlier record is corrupt, the node won’t start.", zh_CN: "残缺的记录从未确认过，所以可以放心丢弃。如果损坏的是更早的记录，节点会拒绝启动。"}
-    replay: 4
+    replay: 5
 plan:
   - {minutes: 5, en: "Imagine pulling the plug on your computer. What would your text editor remember?", zh_CN: "想象拔掉电源：你的文本编辑器还记得什么？"}
   - {minutes: 20, en: "Run the lesson. The second question surprises most students, so ask them to explain their answers.", zh_CN: "上这一课。第二题出乎多数人意料：请他们说出理由。"}

@@ -18,7 +18,7 @@ hints:
 point:
   en: "n3 won no election, but its higher term alone forced a healthy leader to step down. With PreVote, a node raises its term only after a majority has said that it would vote for that node."
   zh_CN: "n3 并没有当选，但光凭更高的任期，就逼得健康的领导者下了台。开启预投票后，节点要先确认多数派愿意投票给它，才会提高任期。"
-lesson: follower-returns
+lesson: partition
 solutions:
   - ["timeout n3", "heal"]
 mistakes:

@@ -32,7 +32,7 @@ hints:
 point:
   en: "An error or a timeout means that the outcome is unknown, not that the write failed. A client must check, or use a transaction that is safe to repeat."
   zh_CN: "出错或超时只说明结果未知，并不说明写入失败了。客户端必须自己去确认，或者使用可以安全重试的事务。"
-lesson: repeated-write
+lesson: transactions
 solutions:
   - ["partition n1,n2", "at n2 put x 1", "kill n2", "heal"]
   - ["partition n1,n2", "at n1 put x 1", "kill n1", "heal", "timeout n2"]

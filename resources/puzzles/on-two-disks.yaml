@@ -22,7 +22,7 @@ hints:
 point:
   en: "An entry that is on disk is not yet committed, and a new leader may overwrite it. No promise was broken, because Alice never got an acknowledgment."
   zh_CN: "条目落了盘，不等于已经提交，新的领导者可以覆盖它。这没有违背任何承诺，因为 Alice 从未得到确认。"
-lesson: lost-write
+lesson: figure-8
 solutions:
   - ["partition n1,n2", "at n1 put x 1", "timeout n3", "heal"]
 mistakes:

@@ -2745,10 +2745,6 @@
         <translation>Ctrl + L</translation>
     </message>
     <message>
-        <source>command</source>
-        <translation>命令</translation>
-    </message>
-    <message>
         <source>Cancel</source>
         <translation>取消</translation>
     </message>
@@ -2777,10 +2773,6 @@
         <translation>找不到 raftariumctl</translation>
     </message>
     <message>
-        <source>Run a raftariumctl or etcdctl command on %1</source>
-        <translation>在 %1 上运行 raftariumctl 或 etcdctl 命令</translation>
-    </message>
-    <message>
         <source>The raftariumctl program is installed with the app and must be in the same folder or on your PATH.</source>
         <translation>raftariumctl 随本应用安装，必须位于应用所在目录或 PATH 中。</translation>
     </message>
@@ -2799,6 +2791,10 @@
     <message>
         <source>More pasted lines: %1. Each Enter submits one line, and Ctrl+C discards the rest.</source>
         <translation>还有 %1 行粘贴的内容。每按一次回车提交一行，按 Ctrl+C 丢弃其余各行。</translation>
+    </message>
+    <message>
+        <source>etcdctl or raftariumctl command</source>
+        <translation>etcdctl 或 raftariumctl 命令</translation>
     </message>
 </context>
 <context>
@@ -3928,6 +3924,10 @@
         <source>Delete this copy, and continue the lesson where you left it</source>
         <translation>删除这个副本，从离开的地方继续上课</translation>
     </message>
+    <message>
+        <source>It starts paused at that exact moment. Act on it, or click Run.</source>
+        <translation>它从那一刻开始，处于暂停状态。可以直接操作，也可以点击“继续”。</translation>
+    </message>
 </context>
 <context>
     <name>CopyMenuButton</name>
@@ -4429,6 +4429,10 @@
         <source>Type “moves” to see what is possible, or “undo” to go back.</source>
         <translation>输入“moves”查看可走的步骤，输入“undo”撤销一步。</translation>
     </message>
+    <message>
+        <source>puzzles</source>
+        <translation>谜题</translation>
+    </message>
 </context>
 <context>
     <name>CourseCard</name>
@@ -4468,10 +4472,6 @@
     <message>
         <source>%1 min</source>
         <translation>%1&#xa0;分钟</translation>
-    </message>
-    <message>
-        <source>Common misconceptions</source>
-        <translation>常见误解</translation>
     </message>
     <message>
         <source>Runs on a separate cluster of real processes. Your own cluster is restored afterward.</source>
@@ -7749,6 +7749,10 @@
         <source>Reveal</source>
         <translation>揭晓</translation>
     </message>
+    <message>
+        <source>Find out</source>
+        <translation>验证一下</translation>
+    </message>
 </context>
 <context>
     <name>Inspector</name>
@@ -9346,6 +9350,10 @@
         <source>The vote was tied. The answer is %1: %2</source>
         <translation>票数相同。答案是 %1：%2</translation>
     </message>
+    <message>
+        <source>You answered %1. The answer is %2.</source>
+        <translation>你的回答是 %1，答案是 %2。</translation>
+    </message>
 </context>
 <context>
     <name>LessonBrowser</name>
@@ -9354,6 +9362,10 @@
         <translation>
             <numerusform>%n 个结果</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>puzzles</source>
+        <translation>谜题</translation>
     </message>
 </context>
 <context>
@@ -9468,6 +9480,10 @@
         <source>The questions you missed or skipped are worth a second look. Press ← to go back to them.</source>
         <translation>答错或跳过的题值得再看一遍。按 ← 可以回到这些题。</translation>
     </message>
+    <message>
+        <source>This chapter’s puzzles</source>
+        <translation>本章的谜题</translation>
+    </message>
 </context>
 <context>
     <name>LessonHeader</name>
@@ -9533,6 +9549,14 @@
     <message>
         <source>Quiz</source>
         <translation>小测验</translation>
+    </message>
+    <message>
+        <source>Your turn</source>
+        <translation>轮到你了</translation>
+    </message>
+    <message>
+        <source>Find out</source>
+        <translation>验证一下</translation>
     </message>
 </context>
 <context>
@@ -13262,6 +13286,29 @@
     </message>
 </context>
 <context>
+    <name>PickPrompt</name>
+    <message>
+        <source>Click a node on the stage.</source>
+        <translation>请在舞台上点击一个节点。</translation>
+    </message>
+    <message>
+        <source>Click a log cell on the stage.</source>
+        <translation>请在舞台上点击一个日志格子。</translation>
+    </message>
+    <message>
+        <source>Click a message on the stage.</source>
+        <translation>请在舞台上点击一条消息。</translation>
+    </message>
+    <message>
+        <source>The answer is a number.</source>
+        <translation>答案是一个数字。</translation>
+    </message>
+    <message>
+        <source>Type a number</source>
+        <translation>输入一个数字</translation>
+    </message>
+</context>
+<context>
     <name>Pictures</name>
     <message>
         <source>Why?</source>
@@ -16167,6 +16214,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>Pre-vote</source>
         <translation>预投票</translation>
     </message>
+    <message>
+        <source>%1 is notified, and applies it</source>
+        <translation>%1 得到通知后应用它</translation>
+    </message>
 </context>
 <context>
     <name>Role</name>
@@ -17805,12 +17856,12 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
 <context>
     <name>StageLabel</name>
     <message>
-        <source>A copy of the lesson’s cluster, restarted from its disks</source>
-        <translation>课程集群的副本，已从磁盘重新启动</translation>
-    </message>
-    <message>
         <source>Replay of step %1</source>
         <translation>重放第 %1 步</translation>
+    </message>
+    <message>
+        <source>A copy of the lesson’s cluster</source>
+        <translation>本课集群的副本</translation>
     </message>
 </context>
 <context>
@@ -18353,6 +18404,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>Queued</source>
         <translation>已排队</translation>
+    </message>
+    <message>
+        <source>Find out</source>
+        <translation>验证一下</translation>
     </message>
 </context>
 <context>
@@ -23908,6 +23963,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>That’s the end of this lesson.</source>
         <translation>这一课结束了。</translation>
+    </message>
+    <message>
+        <source>This step needs another action: %1</source>
+        <translation>这一步需要的操作是：%1</translation>
     </message>
 </context>
 <context>

@@ -93,10 +93,12 @@ private slots:
 
     void keysMoveThroughTheCourse() {
         startWith(BrowserState::Lessons);
-        const std::pair<Qt::Key, const char*> moves[] = {
-            {Qt::Key_Left, "lesson/opener"},          {Qt::Key_Right, "lesson/why-agree"},
-            {Qt::Key_PageDown, "lesson/replication"}, {Qt::Key_PageDown, "lesson/write-ahead-log"},
-            {Qt::Key_Down, "lesson/learner"},         {Qt::Key_Home, "lesson/opener"}};
+        const std::pair<Qt::Key, const char*> moves[] = {{Qt::Key_Left, "lesson/opener"},
+                                                         {Qt::Key_Right, "lesson/why-agree"},
+                                                         {Qt::Key_PageDown, "lesson/replication"},
+                                                         {Qt::Key_PageDown, "lesson/write-ahead-log"},
+                                                         {Qt::Key_Down, "puzzle/follower-needs-snapshot"},
+                                                         {Qt::Key_Home, "lesson/opener"}};
         for (const auto& [key, expected] : moves) {
             press(key);
             QCOMPARE(currentKey(), expected);

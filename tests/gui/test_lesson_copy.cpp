@@ -77,6 +77,7 @@ private slots:
         QVERIFY(shown("copyNote").contains("step 3") && shown("copyNote").contains("new election"));
         QTRY_VERIFY_WITH_TIMEOUT(copy->controllable() && holds(*copy, "leader != '' and exists(leader, 'x')"),
                                  kWithinMs);
+        QTRY_VERIFY_WITH_TIMEOUT(holds(*copy, "process(n5) == 'stopped' and entry(n5, 'put x = 1') > 0"), kWithinMs);
         const control::ClusterStatus status = copy->actions()->cluster()->status();
         QVERIFY(status.spec.tls == control::ClientTls::mutual);
         QVERIFY(status.nodes[4].process == observe::ProcessState::stopped);
@@ -103,6 +104,34 @@ private slots:
         m_lessons->reveal();
         QVERIFY(reaches(LessonPlayer::Reading));
         QCOMPARE(m_lessons->question()->totalBefore(), 8);
+    }
+
+    void theCopyOfARewindableLessonContinuesFromTheSameMoment() {
+        openLesson(
+            "cluster: {nodes: 3}\nrewindable: true\nsteps:\n"
+            "  - {wait: calm}\n"
+            "  - {do: [put x 1, {until: calm}, kill n3, hold n1 n2, {background: at n1 put x 2}], hold: timers,"
+            " wait: \"entry(n1, 'put x = 2') > 0\", say: One}\n");
+        QVERIFY(reaches(LessonPlayer::Reading));
+        const std::string same =
+            "leader == n1 and term == 2 and process(n3) == 'stopped' and entry(n3, 'put x = 1') > 0 and "
+            "entry(n2, 'put x = 2') == 0 and last(n1) == entry(n1, 'put x = 1') + 1";
+        QVERIFY(holds(*m_session, same.c_str()));
+
+        click("tryItYourself");
+        Session& copy = *m_copy->session();
+        QTRY_VERIFY_WITH_TIMEOUT(copy.controllable() && holds(copy, same.c_str()), kWithinMs);
+        QVERIFY(copy.time()->clusterPaused() && copy.actions()->cluster()->clock()->isInLockstep());
+        QVERIFY(!shown("copyNote").contains("new election"));
+
+        // The append that was in flight arrives, and the write is committed once.
+        copy.actions()->healAll();
+        copy.time()->resume();
+        QTRY_VERIFY_WITH_TIMEOUT(holds(copy, "calm and term == 2 and value(n2, 'x') == '2'"), kWithinMs);
+        QVERIFY(holds(copy, "version(n2, 'x') == 2"));
+
+        click("backToLesson");
+        QVERIFY(m_lessons->state() == LessonPlayer::Reading && holds(*m_session, same.c_str()));
     }
 
     void theCopyOfAScheduleRunsFreelyWithoutTheRule() {

@@ -323,10 +323,10 @@ void TestLessonPlayer::badProgressCountsAsNone() {
     QFETCH(int, step);
     auto settings = store();
     settings->setValue(QStringLiteral("lessons/at/odd"), kept);
-    const LessonProgress::Place place = LessonProgress(std::move(settings)).of("odd");
+    const lesson::Progress place = LessonProgress(std::move(settings)).of("odd");
     QCOMPARE(place.step, step);
     QVERIFY(!place.done);
-    for (const lesson::Answer& mark : place.marks) {
+    for (const lesson::Progress::Mark& mark : place.marks) {
         QVERIFY(!mark.chosen && mark.before.size() <= 4);
         for (const int votes : mark.before) QVERIFY(votes >= 0);
     }

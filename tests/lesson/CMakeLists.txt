@@ -1,7 +1,7 @@
 raftarium_tests(lesson LABEL unit SOURCES test_advice.cpp test_expression.cpp test_glossary.cpp test_lesson_file.cpp test_lesson_run.cpp
   test_command.cpp test_settle_detector.cpp test_step_failures.cpp
   test_lesson_tasks.cpp test_etcd_support.cpp test_guessing.cpp
-  test_lesson_show.cpp DEPS raftarium_lesson)
+  test_lesson_show.cpp test_student_turns.cpp test_saved_progress.cpp DEPS raftarium_lesson)
 
 # These tests play lessons on real processes, without a window.
 raftarium_tests(lessons LABEL e2e TIMEOUT 900 WAITS SOURCES test_headless_run.cpp test_lessons.cpp DEPS raftarium_lesson

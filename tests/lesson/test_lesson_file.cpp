@@ -251,11 +251,17 @@ private slots:
             "learner",      "transfer",   "revisions", "compaction",      "watch",       "leases",
             "transactions", "reads",      "quota",     "disaster",        "https",       "users",
             "three-deaths"};
+        const std::map<std::string, std::string> mergedInto{
+            {"one-minute", "election"}, {"old-term", "figure-8"}, {"three-deaths", "follower-returns"}};
         int number = 0;
         for (const char* const name : names) {
-            QCOMPARE(findLesson(std::to_string(++number))->name, std::string(name));
-            QCOMPARE(findLesson(name)->name, std::string(name));
+            const std::string expected = mergedInto.contains(name) ? mergedInto.at(name) : name;
+            QCOMPARE(findLesson(std::to_string(++number))->name, expected);
+            QCOMPARE(findLesson(name)->name, expected);
         }
+        QCOMPARE(findLesson("one-at-a-time")->name, std::string("learner"));
+        QCOMPARE(findLesson("repeated-write")->name, std::string("transactions"));
+        QCOMPARE(findLesson("last-survivor")->name, std::string("disaster"));
         QCOMPARE(findLesson("2.5")->name, std::string("partition"));
         QVERIFY(!findLesson("").ok());
     }
@@ -265,10 +271,10 @@ private slots:
         std::map<std::string, std::size_t> at;
         for (const Lesson& lesson : *all) at[lesson.name] = at.size();
         QVERIFY(at["leader-dies"] < at["transfer"] && at["transfer"] < at["partition"]);
-        QVERIFY(at["partition"] < at["reads"] && at["reads"] < at["old-term"]);
+        QVERIFY(at["partition"] < at["reads"] && at["reads"] < at["figure-8"]);
         QVERIFY(at["transactions"] < at["leases"]);
-        QVERIFY(at["guarantees"] < at["three-deaths"] && at["three-deaths"] < at["write-ahead-log"]);
-        QCOMPARE(findLesson("2.10")->name, std::string("three-deaths"));
+        QVERIFY(at["guarantees"] < at["write-ahead-log"]);
+        QCOMPARE(findLesson("2.10")->name, std::string("follower-returns"));
         QCOMPARE(all->front().label(), std::string("1.1"));
         for (std::size_t i = 0; i < all->size(); ++i) {
             const bool hasNext = i + 1 < all->size() && (*all)[i + 1].part != 0;
@@ -291,10 +297,8 @@ private slots:
                 std::count_if(lesson.steps.begin(), lesson.steps.end(), [](const Step& step) { return step.review; }));
             QVERIFY2(review == 3, name);                       // questions at the end
             QVERIFY2(lesson.questions() >= review + 2, name);  // predictions
-            // A lesson that plays a schedule or shows two clusters cannot have a task.
-            const auto isTask = [](const Step& step) { return !step.task.empty(); };
-            QVERIFY2(!lesson.played.empty() || lesson.besideEtcd || std::ranges::any_of(lesson.steps, isTask), name);
-            for (const Step& step : lesson.steps) QVERIFY2(step.task.empty() || !step.mistakes.empty(), name);
+            for (const Step& step : lesson.steps)
+                QVERIFY2(step.task.empty() || step.isDirected() || !step.mistakes.empty(), name);
             int minutes = 0;
             for (const PlanPart& part : lesson.plan) minutes += part.minutes;
             QVERIFY2(minutes == 45, name);

@@ -25,9 +25,10 @@ private slots:
     void theNamedTabIsOpen() {
         static const QRegularExpression kTab(QStringLiteral("“(\\w+)” tab"));
         for (const Task& task : m_tasks) {
-            const QString named = kTab.match(task.texts.join('\n')).captured(1).toLower();
-            QVERIFY2(named.isEmpty() || named == task.tab,
-                     qPrintable(task.lessonName + " does not open the tab " + named));
+            QStringList named;
+            for (const auto& match : kTab.globalMatch(task.texts.join('\n'))) named.append(match.captured(1).toLower());
+            QVERIFY2(named.isEmpty() || named.contains(task.tab),
+                     qPrintable(task.lessonName + " opens none of the tabs " + named.join(", ")));
         }
     }
 
@@ -40,9 +41,30 @@ private slots:
                          qPrintable(task.lessonName + " shows the " + task.view + " view: " + text));
     }
 
-    // With frozen timers, a student who stops the leader by mistake could never get a new one.
+    // With frozen timers, a student who stops the leader by mistake could never get a new one. A directed task
+    // allows no such mistake.
     void theTimersRun() {
         for (const Task& task : m_tasks) QVERIFY2(!task.timersFrozen, qPrintable(task.lessonName));
+    }
+
+    void theStudentActs() {
+        const auto all = lesson::allLessons();
+        QVERIFY(all->size() <= 33);
+        int steps = 0, tasks = 0, predictions = 0, picks = 0;
+        for (const lesson::Lesson& one : *all) {
+            bool leavesTheMethodOpen = false;
+            for (const lesson::Step& step : one.steps) {
+                if (step.review || (step.say.empty() && step.task.empty())) continue;
+                ++steps;
+                tasks += step.task.empty() ? 0 : 1;
+                predictions += step.ask.empty() ? 0 : 1;
+                picks += step.pick == lesson::Pick::none ? 0 : 1;
+                leavesTheMethodOpen |= !step.task.empty() && !step.isDirected();
+            }
+            QVERIFY2(leavesTheMethodOpen || one.name == "opener" || one.besideEtcd, one.name.c_str());
+        }
+        QVERIFY2(3 * tasks >= steps, qPrintable(QString("%1 tasks in %2 steps").arg(tasks).arg(steps)));
+        QVERIFY2(2 * picks >= predictions, qPrintable(QString("%1 of %2 predictions").arg(picks).arg(predictions)));
     }
 
 private:
@@ -55,15 +77,19 @@ private:
     void addTasksOf(const lesson::Lesson& course) {
         bool frozen = false;
         for (const lesson::Step& step : course.steps) {
+            const bool wasFrozen = frozen;
             for (const auto& command : step.commands)
                 if (command.line.starts_with("hold '*' timers")) frozen = !command.line.ends_with("--off");
             if (step.task.empty()) continue;
+            // With "done", the commands come after the task. A schedule has no timers of its own.
+            const bool stuck = (step.done ? wasFrozen : frozen) && !step.isDirected() && course.played.empty();
             QStringList texts{QString::fromStdString(step.task.en)};
             for (const lesson::Hint& hint : step.hints) texts.append(QString::fromStdString(hint.text.en));
-            const std::string& view = step.viewChoice.view;
+            const bool switchesToRing = step.done && step.view.tab.empty() && step.view.workspace.empty();
+            const std::string view = switchesToRing ? "ring" : step.viewChoice.view;
             m_tasks.push_back({QString::fromStdString(course.name),
                                QString::fromStdString(view.empty() ? "ring" : view),
-                               QString::fromStdString(step.view.tab), texts, frozen});
+                               QString::fromStdString(step.view.tab), texts, stuck});
         }
     }
 

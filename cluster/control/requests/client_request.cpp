@@ -25,7 +25,8 @@ struct RequestForm {
 };
 constexpr std::array kRequestForms{
     RequestForm{"put", Verb::put, "put KEY VALUE", false},
-    RequestForm{"get", Verb::get, "get KEY [--serializable] [--revision N] [--no-certificate] as NAME", true},
+    RequestForm{"get", Verb::get, "get KEY [--serializable] [--revision N] [--no-certificate] [--wrong-key] as NAME",
+                true},
     RequestForm{"txn", Verb::txn, "txn KEY=VALUE ... [if KEY@REVISION] as NAME", true},
     RequestForm{"fill", Verb::fill, "fill PREFIX KEYS BYTES", false},
     RequestForm{"grant", Verb::grant, "grant SECONDS as NAME", true},
@@ -146,6 +147,7 @@ bool takeArguments(RemainingWords& rest, ClientRequest& request) {
         case Verb::get: {
             request.serializable = takeFlag(rest, "--serializable");
             request.noCertificate = takeFlag(rest, "--no-certificate");
+            request.wrongKey = takeFlag(rest, "--wrong-key");
             return takeOption(rest, "--revision", request.revision) && one(request.key);
         }
         case Verb::txn:

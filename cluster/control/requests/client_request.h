@@ -6,7 +6,7 @@
 //     at n1 put x 5                          with --lease ID, attaches the key to a lease
 //     at n1 put x 5 --client Bob             any request can name its client (named_clients.h)
 //     at n1 get x as seen                    saves the value, or '' if the key does not exist; the options are
-//                                            --serializable, --revision 7 and --no-certificate
+//                                            --serializable, --revision 7, --no-certificate and --wrong-key
 //     at n1 del x          at n1 del d/*     deletes one key, or all keys with the prefix d/ in one revision
 //     at n1 txn x=6 y=7 if x@12 as done      saves 1 if x has mod revision 12 (@0: does not exist), otherwise 0
 //     at n1 fill data/ 300 1000              writes 300 keys of 1000 bytes each, several at a time
@@ -71,7 +71,8 @@ struct ClientRequest {
     std::int64_t revision = 0;
     std::int64_t lease = 0;  // grant: the ID, which the executor chooses
     bool serializable = false, noCertificate = false;
-    bool enable = false;                                                         // auth
+    bool wrongKey = false;  // the client has its certificate, but another private key
+    bool enable = false;    // auth
     client::KeyPermission::Access access = client::KeyPermission::Access::read;  // role
     std::string role;                                                            // user; may be empty
     std::string asUser, password;                                                // empty for an anonymous client

@@ -5,6 +5,7 @@
 
 #include "cluster/control/requests/lock_client.h"
 #include "cluster/control/requests/request_status.h"
+#include "cluster/control/spec/tls_files.h"
 
 #include <algorithm>
 
@@ -25,6 +26,7 @@ client::ClientOptions requestOptions(const ClientRequest& request, const Cluster
         options.credentials.password = request.password;
     }
     if (request.noCertificate) options.credentials.certFile = options.credentials.keyFile = std::string();
+    if (request.wrongKey) options.credentials.keyFile = memberFiles(cluster.directory, node.name).keyFile;
     return options;
 }
 

@@ -187,11 +187,15 @@ base::Status LocalCluster::renameBranch(int number, const std::string& title) {
                       : setBranchTitle(m_table.spec().directory, number, title);
 }
 
-base::Status LocalCluster::saveSituation(const std::string& path) {
+base::Status LocalCluster::saveSituation(const std::string& path) { return saveMoment(path, std::nullopt); }
+
+base::Status LocalCluster::saveMoment(const std::string& path, std::optional<base::Nanoseconds> stampNs) {
     if (auto reason = whyNotSaveSituation(m_table.spec())) return std::move(*reason);
     const auto save = [&](const Run& run) {
         return m_members.whileStill([&](const ClusterSpec& spec) {
-            return writeSituation(path, spec, run, m_rewinder ? sessionDirectory(spec.directory) : std::string());
+            const bool isEarlier = stampNs && !run.cutoff && *stampNs >= run.beginNs && *stampNs < run.endNs;
+            return writeSituation(path, spec, isEarlier ? run.upTo(clock::instantAtOrBefore(*stampNs)) : run,
+                                  m_rewinder ? sessionDirectory(spec.directory) : std::string());
         });
     };
     if (m_rewinder) return m_rewinder->withRun(save);

@@ -52,6 +52,8 @@ public:
     base::Status deleteBranch(int number) override;
     base::Status renameBranch(int number, const std::string& title) override;
     base::Status saveSituation(const std::string& path) override;
+    // Saves the present, or an earlier moment that can be repeated. The file has the present disks in either case.
+    base::Status saveMoment(const std::string& path, std::optional<base::Nanoseconds> stampNs);
 
     // Calls `read` while the clock is paused and the nodes are idle, with the actions that bring back the faults and
     // start the nodes that are up. Unlike a checkpoint, this leaves no trace in the cluster's history.

@@ -25,6 +25,7 @@ Rectangle {
     property bool bare: false       // hides the controls on the stage
     property bool empty: false      // there is no cluster to show
     property bool preparing: false  // a lesson is setting up its cluster
+    property bool covered: false    // a workspace takes the place of the stage
     property alias picture: stage.current
 
     readonly property Pictures pictures: stage
@@ -49,7 +50,7 @@ Rectangle {
         width: beside.active ? (root.width - root.spacing) / 2
                              : root.width - sidePanel.takenWidth - breakRaft.before - breakRaft.after
         session: root.session
-        visible: !root.empty && !root.preparing && !sidePanel.alone && !comparison.active
+        visible: !root.empty && !root.preparing && !sidePanel.alone && !comparison.active && !root.covered
         bare: root.bare
         second: breakRaft.before > 0
         titleWidth: title.visible && name !== "ring" ? title.nameWidth + Theme.gapLarge : 0
@@ -129,7 +130,8 @@ Rectangle {
                                   : Math.min(Math.max(440 * Theme.u, 0.28 * root.width), 0.5 * root.width)
         spacing: root.spacing
         showsResults: root.mode.current === WindowMode.Lesson
-        showsSteps: showsResults && (alone || (!beside.active && root.width >= 1180 * Theme.u))
+        showsSteps: showsResults && root.mode.lessonWorkspace.length === 0
+                    && (alone || (!beside.active && root.width >= 1180 * Theme.u))
     }
     Loader {
         id: breakRaft

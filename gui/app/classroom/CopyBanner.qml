@@ -30,8 +30,9 @@ Item {
             text: [
                 qsTr("This is a temporary copy of the lesson’s cluster at step %1.").arg(root.copy?.step ?? 0),
                 root.copy?.showedPast ? qsTr("Earlier moments can’t be copied.") : "",
-                qsTr("The nodes restarted from their disks, so there is a new election. Clients, watches, stalls and "
-                     + "messages in flight were not copied."),
+                root.copy?.exact ? qsTr("It starts paused at that exact moment. Act on it, or click Run.")
+                                 : qsTr("The nodes restarted from their disks, so there is a new election. Clients, "
+                                        + "watches, stalls and messages in flight were not copied."),
                 root.copy?.ruleDisabled ? qsTr("The Raft rule is still disabled.") : ""
             ].filter(sentence => sentence.length > 0).join(HanLine.chinese ? "" : " ")
         }

@@ -42,7 +42,7 @@ Item {
             lessonTab = openedByLesson || !panes.inspectorShown ? tab : ""
             inspector.open(tab)
             panes.showInspector()
-        } else if (openedByLesson && !task) {
+        } else if (openedByLesson && (!task || lessonTab === "console")) {
             panes.inspectorShown = panes.inspecting = false
         }
     }
@@ -95,6 +95,10 @@ Item {
     Connections {
         target: root.lessons
         function onViewRequested(view: string, tab: string, task: bool) { root.showStep(view, tab, task) }
+        function onConsoleRequested(line: string) {
+            root.showStep("", "console", true)
+            root.inspector.enterInConsole(line)
+        }
         function onStateChanged() {
             const state = root.lessons.state
             if (state === LessonPlayer.Reviewing && root.lessonTab.length > 0) {
@@ -108,8 +112,11 @@ Item {
             const taskDone = root.inTask && (state === LessonPlayer.Reading || state === LessonPlayer.Running)
             if (state !== LessonPlayer.Reviewing)
                 root.inTask = state === LessonPlayer.Task
-            if (taskDone || state === LessonPlayer.Finished)  // the questions and the results need the room
+            // The questions and the results need the room, but a caption may explain the console's output.
+            if ((taskDone && root.lessonTab !== "console") || state === LessonPlayer.Finished)
                 root.panes.clear()
+            if (root.inTask && root.lessonTab === "console")
+                root.inspector.focusConsole()
             if (taskDone)  // a text field would take the arrow keys
                 root.pictures.forceActiveFocus()
         }

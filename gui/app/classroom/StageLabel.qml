@@ -28,7 +28,7 @@ SmoothRectangle {
         anchors.centerIn: parent
         text: {
             if (root.lessons?.suspended)
-                return root.namesCopy ? qsTr("A copy of the lesson’s cluster, restarted from its disks") : ""
+                return root.namesCopy ? qsTr("A copy of the lesson’s cluster") : ""
             return root.lessons?.replayedStep > 0 ? qsTr("Replay of step %1").arg(root.lessons.replayedStep) : ""
         }
         font.pixelSize: Theme.smallSize

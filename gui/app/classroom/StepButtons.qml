@@ -2,7 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These three buttons move between a lesson's steps. They sit at the right end of the timeline and keep their positions
-// when their labels change. In free play they are hidden, and only their functions serve the keys.
+// when their labels change, unless Next names a task's action. In free play they are hidden, and only their
+// functions serve the keys.
 
 pragma ComponentBehavior: Bound
 
@@ -77,6 +78,7 @@ Row {
     }
     PushButton {
         objectName: "slowly"
+        visible: !nextButton.taskAction  // it has nothing to replay then, and Next needs the room
         height: root.buttonHeight
         letters: root.letters
         width: root.brief ? height : implicitWidth
@@ -95,16 +97,18 @@ Row {
         readonly property bool queued: root.mode.inLesson && root.lessons.nextQueued
         readonly property bool atCaption: !root.mode.inLesson || root.lessons.state === LessonPlayer.Reading
                                           || root.lessons.state === LessonPlayer.Reviewing
-        readonly property var labels: [qsTr("Next →"), qsTr("Reveal"), qsTr("Queued")]
+        readonly property var labels: [qsTr("Next →"), qsTr("Reveal"), qsTr("Queued"), qsTr("Find out")]
+        readonly property string label: labels[queued ? 2 : !reveals ? 0 : root.lessons.question.tested ? 3 : 1]
+        readonly property string taskAction: root.mode.inLesson && !queued ? root.lessons.action : ""
 
         objectName: "lessonNext"
         height: root.buttonHeight
         letters: root.letters
-        width: root.brief ? height : Math.ceil(Math.max(...labels.map(label => metrics.widthOf(label))))
-                                     + 2 * Theme.gapLarge
-        text: root.brief ? "→" : labels[queued ? 2 : reveals ? 1 : 0]
-        isData: root.brief
-        Accessible.name: queued ? labels[2] : reveals ? labels[1] : qsTr("Next")
+        width: root.brief && !taskAction ? height
+             : Math.ceil(Math.max(...labels.concat(text).map(one => metrics.widthOf(one)))) + 2 * Theme.gapLarge
+        text: taskAction ? `${taskAction} →` : root.brief ? "→" : label
+        isData: root.brief || taskAction.length > 0
+        Accessible.name: taskAction || (queued || reveals ? label : qsTr("Next"))
         hint: qsTr("→ or Page Down (works with clickers)")
         primary: enabled && !queued && (reveals || atCaption)
         outlined: queued

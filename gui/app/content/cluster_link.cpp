@@ -265,7 +265,10 @@ void ClusterLink::writeFirstKeys(const control::ClusterStatus& status) {
 
 control::LiveFeed::Observer ClusterLink::feedObserver() {
     control::LiveFeed::Observer observer;
-    observer.onEvents = [session = m_session](std::vector<observe::Event> events) { session->post(std::move(events)); };
+    observer.onEvents = [session = m_session, note = m_request.onEvents](std::vector<observe::Event> events) {
+        if (note) note(events);
+        session->post(std::move(events));
+    };
     observer.onMembers = [session = m_session](const control::ClusterStatus& now) {
         onGuiThread(session, [session, now] {
             if (session->clusterName() != QString::fromStdString(now.spec.name)) return;
@@ -346,7 +349,8 @@ void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control:
     auto recording = record(request);
     if (!recording.ok()) return give(recording.error());
     m_recording = *recording;
-    RecordedPast recorded = m_cluster->clock()->isRewindable() ? readPast(*m_cluster) : RecordedPast();
+    RecordedPast recorded =
+        m_cluster->clock()->isRewindable() && request.offersRewind ? readPast(*m_cluster) : RecordedPast();
     const control::Past past = std::move(recorded.past);
     const bool resumed = past.resumed && status.ownedHere;
     control::LiveFeed::Observer observer = feedObserver();

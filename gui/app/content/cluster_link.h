@@ -32,11 +32,13 @@ struct OpenRequest {
     bool firstWrites = true;        // write a few sample keys if the cluster is created now
     bool wipes = false;             // delete all nodes' data before starting them; applies only once
     bool rewindable = false;        // if the cluster can be, and has the classroom pace
+    bool offersRewind = true;       // false if a script acts on the cluster, which the user must not rewind
     bool mustExist = false;         // none is made
     std::string snapshot;           // a file with whose keys a new cluster begins
     // If set, the cluster is a running one to connect to as a client, and `name` is only its title.
     std::optional<control::ConnectRequest> remote;
     std::function<base::Status(control::Cluster&)> start;  // if set, it is called instead of starting all nodes
+    std::function<void(const std::vector<observe::Event>&)> onEvents;  // from any thread, until the link is closed
 };
 
 class ClusterLink : public QObject {

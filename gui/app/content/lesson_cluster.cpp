@@ -12,12 +12,14 @@ namespace raftarium::gui {
 namespace {
 
 // Also deletes the cluster of the same name that an earlier run left behind if the app was killed.
-OpenRequest requestForNewCluster(control::CreateOptions cluster) {
+OpenRequest requestForNewCluster(control::CreateOptions cluster, bool rewindable = false) {
     (void)control::destroyCluster(cluster.name);
     OpenRequest request;
     request.name = cluster.name;
     request.create = std::move(cluster);
-    request.create.scripted = true;
+    request.create.scripted = !rewindable;
+    request.rewindable = rewindable;
+    request.offersRewind = false;
     request.firstWrites = false;
     return request;
 }
@@ -99,7 +101,8 @@ void LessonCluster::open(Guest guest, control::CreateOptions cluster) {
     m_guest = guest;
     m_content.replace(WindowContent::Kind::lesson);
     m_name = cluster.name;
-    m_content.link().open(m_content.withRecording(requestForNewCluster(std::move(cluster))));
+    const bool rewindable = guest == Guest::lesson && m_lessons.run()->lesson().rewindable;
+    m_content.link().open(m_content.withRecording(requestForNewCluster(std::move(cluster), rewindable)));
 }
 
 }  // namespace raftarium::gui

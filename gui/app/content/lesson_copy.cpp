@@ -3,6 +3,7 @@
 
 #include "gui/app/content/lesson_copy.h"
 
+#include "cluster/control/action/timer_actions.h"
 #include "cluster/control/spec/paths.h"
 #include "gui/session/models/text/say.h"
 
@@ -21,6 +22,10 @@ LessonCopy::LessonCopy(LessonPlayer& lessons, Session& lessonSession, ClusterLin
     m_session.setHistoryFolder(historyFolder);
     m_session.time()->allowAutoSpeed();
     connect(m_session.actions(), &Actions::copied, &m_second, &SecondCluster::open);
+    connect(&m_link, &ClusterLink::opened, this, [this] {
+        // The lesson may have frozen the timers for a discussion.
+        if (m_exact) (void)m_link.cluster()->apply(control::holdTimers(false));
+    });
     connect(&m_link, &ClusterLink::failed, this, &LessonCopy::fail, Qt::QueuedConnection);
     connect(&m_lessons, &LessonPlayer::settled, this, &LessonCopy::copyCluster);
     connect(&m_lessons, &LessonPlayer::lessonChanged, this, [this] {
@@ -50,7 +55,11 @@ void LessonCopy::open() {
     m_session.opening(QString::fromStdString(control::unusedClusterName(stem + "-copy")),
                       tr("Copying the lesson’s cluster"));
     m_step = static_cast<int>(m_lessons.run()->step()) + 1;
-    m_showedPast = m_lessonSession.player()->past();
+    m_exact = m_lessonLink.cluster()->clock()->isInLockstep();
+    const bool past = m_lessonSession.player()->past();
+    m_shownNs = past ? std::optional(m_lessonSession.player()->atNs()) : std::nullopt;
+    m_showedPast = past && !m_exact;
+    if (past && m_exact) m_step = m_lessons.replayedStep() > 0 ? m_lessons.replayedStep() : m_lessons.step();
     m_ruleDisabled = false;
     m_wasPaused = m_lessonSession.time()->clusterPaused();
     // The window changes its session before it changes its layout, so that the lesson's session keeps its view.
@@ -65,6 +74,7 @@ void LessonCopy::copyCluster() {
     const observe::ClusterState& state = m_lessonSession.history().live();
     control::ScratchCopy::Options options;
     options.name = m_session.clusterName().toStdString();
+    options.stampNs = m_shownNs;
     if (state.leader != 0) options.leader = state.nameOf(state.leader);
     if (!lesson.played.empty()) options.paceAfterSchedule = lesson.cluster.pace;
     // deleteCopy() waits for this thread, before the lesson's session releases the cluster.
@@ -83,12 +93,14 @@ void LessonCopy::startCopy() {
     auto copy = m_copying.get();
     if (!copy) return fail(say(copy.error()));
     m_copy = std::move(*copy);
+    m_exact = m_copy->isExact();
     m_ruleDisabled = m_lessonLink.cluster()->status().spec.lacksRule();
     emit changed();
     OpenRequest request;
     request.name = m_session.clusterName().toStdString();
     request.mustExist = request.rewindable = true;
     request.start = [this](control::Cluster& cluster) { return m_copy->start(cluster); };
+    request.onEvents = [copy = m_copy.get()](const std::vector<observe::Event>& events) { copy->noteEvents(events); };
     m_link.open(request);
 }
 

@@ -14,6 +14,7 @@
 
 #include <future>
 #include <memory>
+#include <optional>
 #include <string>
 
 namespace raftarium::gui {
@@ -25,6 +26,7 @@ class LessonCopy : public QObject {
     Q_PROPERTY(raftarium::gui::Session* session READ session NOTIFY changed)      // null unless the copy is open
     Q_PROPERTY(raftarium::gui::SecondCluster* second READ second NOTIFY changed)  // for its forks and branches
     Q_PROPERTY(int step MEMBER m_step NOTIFY changed)                             // of the lesson's cluster, from 1
+    Q_PROPERTY(bool exact MEMBER m_exact NOTIFY changed)                          // see ScratchCopy
     // The stage showed an earlier moment than the one that was copied.
     Q_PROPERTY(bool showedPast MEMBER m_showedPast NOTIFY changed)
     Q_PROPERTY(bool ruleDisabled MEMBER m_ruleDisabled NOTIFY changed)  // a lesson may have restored its rule by now
@@ -63,7 +65,9 @@ private:
     std::future<base::Result<std::unique_ptr<control::ScratchCopy>>> m_copying;
     std::unique_ptr<control::ScratchCopy> m_copy;
     int m_step = 0;
-    int m_closed = 0;  // counts the calls of deleteCopy(), so that a late result is ignored
+    int m_closed = 0;                          // counts the calls of deleteCopy(), so that a late result is ignored
+    std::optional<observe::TimeNs> m_shownNs;  // if the stage showed the past
+    bool m_exact = false;
     bool m_open = false, m_showedPast = false, m_ruleDisabled = false, m_wasPaused = false;
 };
 

@@ -38,7 +38,7 @@ Item {
     property WindowMode mode: WindowMode {}
     readonly property bool empty: session.phase === Session.Empty
     readonly property bool offline: session.phase === Session.Offline
-    readonly property bool stageShown: workspace === "cluster" && !offline
+    readonly property bool stageShown: (workspace === "cluster" || mode.inLesson) && !offline
     readonly property string etcdVersion: offline ? postMortemVersion : session.summary.etcdVersion
     readonly property string dataVerdict: lights.dataVerdict
     readonly property var named: mode.inLesson ? lessons.mentionedValues : []
@@ -93,7 +93,7 @@ Item {
         WorkspaceSwitch {
             objectName: "workspaceSwitch"
             anchors.verticalCenter: parent.verticalCenter
-            visible: !root.mode.titled
+            visible: !root.mode.titled || (root.mode.lessonWorkspace.length > 0 && root.workspace === "cluster")
             current: root.workspace
             postMortem: root.hasPostMortem
             compact: root.room < 1000

@@ -52,6 +52,7 @@ Item {
         show(((right ? beside : current) + by + tabs.length) % tabs.length, right)
     }
     function focusConsole() { consoleFocus.ask() }
+    function enterInConsole(line: string) { consolePage.shown?.enter(line) }
     function toggleBeside() {
         if (two)
             beside = -1

@@ -33,6 +33,7 @@ Item {
     property bool preparing: false
     property bool presenting: false
     property bool guided: false    // the user cannot leave for another workspace
+    property alias stageCovered: captionedStage.covered
     property alias picture: captionedStage.picture
     property alias tab: side.tab
     property alias tabBeside: side.tabBeside

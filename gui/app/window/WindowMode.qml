@@ -42,6 +42,8 @@ QtObject {
     // In these modes a script decides what is shown, and the arrow keys step through it.
     readonly property bool guided: inLesson || current === WindowMode.BreakRaft
     readonly property bool inPuzzle: current === WindowMode.Puzzle
+    // "keys" or "wal" while a lesson's step shows that workspace in place of the stage.
+    readonly property string lessonWorkspace: inLesson ? lessons.workspace : ""
     // The header shows a title, and the user cannot leave for another workspace.
     readonly property bool titled: guided || inPuzzle
 }

@@ -17,6 +17,7 @@ FocusScope {
     required property ClusterOpener opener
     property alias current: navigator.current
     property alias locked: navigator.locked
+    property string requested  // by a lesson's step; may be empty
     property string dataVerdict  // such as "Data differs"; empty if nothing is wrong with the nodes' data
     signal openRequested()
 
@@ -53,6 +54,7 @@ FocusScope {
     }
 
     visible: !stageShown
+    onRequestedChanged: showRequested.ask()  // once `locked` has changed too
     // A hidden item keeps the focus, and would keep receiving the stage's keys.
     onCurrentItemChanged: {
         if (currentItem)
@@ -74,6 +76,10 @@ FocusScope {
         visible: needed
     }
 
+    Later {
+        id: showRequested
+        onDue: navigator.show(root.requested)
+    }
     WorkspaceNavigator {
         id: navigator
         objectName: "navigator"
@@ -117,6 +123,7 @@ FocusScope {
             id: wal
             needed: root.current === "wal"
             sourceComponent: WalWorkspace {
+                bytesShown: root.requested.length === 0  // a lesson's caption and question need the room
                 session: root.session
                 onOpenRequested: root.openRequested()
             }
@@ -159,7 +166,7 @@ FocusScope {
         objectName: "linkStrip"
         anchors.bottom: parent.bottom
         width: parent.width
-        visible: root.current !== "cluster"
+        visible: root.current !== "cluster" && root.requested.length === 0  // a lesson needs the room
         session: root.session
         navigator: navigator
         hints: root.keysItem?.hints ?? root.walItem?.hints ?? []

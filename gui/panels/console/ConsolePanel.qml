@@ -19,6 +19,10 @@ Item {
     readonly property bool recorded: session.phase === Session.Replay
 
     function focusInput() { input.forceActiveFocus() }
+    function enter(line: string) {
+        if (!shell.running)
+            shell.enter(line)
+    }
 
     ConsoleModel {
         id: shell
@@ -30,7 +34,6 @@ Item {
         id: head
         width: parent.width
         title: qsTr("Console")
-        note: root.recorded ? "" : qsTr("Run a raftariumctl or etcdctl command on %1").arg(root.session.clusterName)
         PushButton { text: qsTr("Clear"); hint: qsTr("Ctrl + L"); visible: !shell.empty; enabled: !shell.running; onClicked: shell.clear() }
     }
 
@@ -212,7 +215,8 @@ Item {
             anchors { left: parent.left; right: cancel.visible ? cancel.left : parent.right; rightMargin: cancel.visible ? Theme.gap : 0 }
             enabled: shell.available && !root.recorded
             opacity: enabled ? 1 : 0.45
-            placeholderText: shell.running ? qsTr("Input for the command (Ctrl+D to finish)") : qsTr("command")
+            placeholderText: shell.running ? qsTr("Input for the command (Ctrl+D to finish)")
+                                           : qsTr("etcdctl or raftariumctl command")
             focus: true
 
             property var found: []

@@ -13,6 +13,7 @@
 #include <QString>
 #include <QtQml/qqmlregistration.h>
 
+#include <functional>
 #include <optional>
 #include <utility>
 
@@ -53,6 +54,13 @@ public:
     void requestKey(KeyRequest request) { m_keyRequest = std::move(request); }
     std::optional<KeyRequest> takeKeyRequest() { return std::exchange(m_keyRequest, std::nullopt); }
 
+    // A lesson's question can take a click on the stage as its answer, and then returns true. `node` may be 0.
+    using Picker = std::function<bool(observe::NodeId node, const observe::Subject& subject)>;
+    void setPicker(Picker picker) { m_picker = std::move(picker); }
+    bool pick(observe::NodeId node, const observe::Subject& subject) const {
+        return m_picker && m_picker(node, subject);
+    }
+
 signals:
     void changed();
     void tabAsked(const QString& tab);
@@ -61,6 +69,7 @@ signals:
 private:
     observe::Subject m_subject;
     std::optional<KeyRequest> m_keyRequest;
+    Picker m_picker;
 };
 
 }  // namespace raftarium::gui

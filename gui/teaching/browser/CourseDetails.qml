@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // CourseDetails describes the current item and offers to start or resume it. For a lesson, it also shows the teacher's
-// lesson plan and the common misconceptions.
+// lesson plan.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -100,22 +100,6 @@ Card {
                     label: qsTr("%1 min").arg(modelData.minutes)
                     labelWidth: 3.8 * Theme.smallSize
                     text: modelData.text
-                }
-            }
-            Heading {
-                visible: misconceptions.count > 0
-                text: qsTr("Common misconceptions")
-            }
-            Repeater {
-                id: misconceptions
-                model: root.item.misconceptions
-
-                Misconception {
-                    required property var modelData
-
-                    width: content.width
-                    belief: modelData
-                    size: Theme.smallSize
                 }
             }
             WrappedLabel {

@@ -32,7 +32,7 @@ FullWindowPage {
 
     // Opens the browser at the item with this key. Without one, it suggests the next item of the given kind.
     function openAt(kind: int, key: string) {
-        header.field.clear()
+        header.field.text = kind === CourseCatalog.Puzzle ? qsTr("puzzles") : ""  // they are spread over the chapters
         open()
         const ofKind = Array.from(catalog.keys).filter(one => items[one].kind === kind)
         grid.jumpTo(ofKind.includes(key) ? key : progress.suggest(ofKind))

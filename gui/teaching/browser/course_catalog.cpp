@@ -105,9 +105,6 @@ CourseItem CourseCatalog::toRow(const course::Item& item) const {
     for (const course::Item::PlanPart& part : item.plan)
         row.plan.append(
             QVariantMap{{QStringLiteral("minutes"), part.minutes}, {QStringLiteral("text"), localized(part.text)}});
-    for (const course::Item::Misconception& belief : item.misconceptions)
-        row.misconceptions.append(QVariantMap{{QStringLiteral("wrong"), localized(belief.wrong)},
-                                              {QStringLiteral("right"), localized(belief.right)}});
     return row;
 }
 

@@ -27,15 +27,14 @@ struct CourseItem {
     Q_PROPERTY(bool canSwitchToEtcd MEMBER canSwitchToEtcd CONSTANT)
     Q_PROPERTY(QString disabledRule MEMBER disabledRule CONSTANT)
     Q_PROPERTY(QStringList goals MEMBER goals CONSTANT)
-    Q_PROPERTY(QVariantList plan MEMBER plan CONSTANT)                      // {minutes, text}
-    Q_PROPERTY(QVariantList misconceptions MEMBER misconceptions CONSTANT)  // {wrong, right}
+    Q_PROPERTY(QVariantList plan MEMBER plan CONSTANT)  // {minutes, text}
 
 public:
     QString key, name, tag, title, summary, about, duration, disabledRule;
     int kind = 0, questions = 0;
     bool canSwitchToEtcd = false;
     QStringList goals;
-    QVariantList plan, misconceptions;
+    QVariantList plan;
 };
 
 struct CourseChapter {

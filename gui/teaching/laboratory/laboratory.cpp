@@ -41,8 +41,9 @@ Laboratory::Laboratory(Session& session, Session::Clock clock, QObject* parent)
         if (m_status == Preparing && m_session.phase() == Session::Failed)
             fail({base::Errc::unavailable, m_session.phaseText().toStdString()});
     });
-    m_session.actions()->setObjection(
-        this, [this] { return active() ? tr("Nodes cannot be controlled while a schedule is playing.") : QString(); });
+    m_session.actions()->setObjection(this, [this](const control::Action*) {
+        return active() ? tr("Nodes cannot be controlled while a schedule is playing.") : QString();
+    });
 }
 
 Laboratory::~Laboratory() {

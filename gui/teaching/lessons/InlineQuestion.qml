@@ -15,7 +15,8 @@ Column {
     // In a low window, the revealed answer takes the place of the choices, so that the stage can show the result.
     readonly property bool compact: lessons.question.revealed && Window.height < 680 * Theme.u
     readonly property var result: lessons.question.results[lessons.question.number - 1]
-    readonly property string answer: result ? `${result.correctLetter}: ${result.correctText}` : ""
+    readonly property string answer: !result ? "" : choices.picking ? result.correctText
+                                                                   : `${result.correctLetter}: ${result.correctText}`
     signal termClicked(string term)
 
     spacing: Theme.gap
@@ -63,7 +64,7 @@ Column {
             visible: choices.asking
             small: true
             primary: true
-            text: qsTr("Reveal")
+            text: root.lessons.question.tested ? qsTr("Find out") : qsTr("Reveal")
             onClicked: root.lessons.reveal()
         }
     }

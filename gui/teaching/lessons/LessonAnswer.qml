@@ -34,6 +34,8 @@ Row {
                 const result = root.modelData
                 if (result.correct)
                     return result.correctText
+                if (result.pickedText.length > 0 && !result.voted)
+                    return qsTr("You answered %1. The answer is %2.").arg(result.pickedText).arg(result.correctText)
                 const chose = result.voted ? qsTr("The class chose %1. The answer is %2: %3")
                     : qsTr("You chose %1. The answer is %2: %3")
                 const sentence = !root.skipped ? chose.arg(result.chosenLetter)

@@ -17,6 +17,7 @@ CaptionFrame {
 
     readonly property bool hasQuestion: showsQuestions && lessons.question.text.length > 0
                                         && lessons.state !== LessonPlayer.Failed
+                                        && lessons.state !== LessonPlayer.Task
     readonly property real textHeight: Math.max(bodyHeight, caption.minimumHeight)
     readonly property real neededExtraHeight:
         Math.max(0, hasQuestion ? questionPage.height + 2 * questionPage.y - plainHeight : textHeight - bodyHeight)
@@ -68,13 +69,15 @@ CaptionFrame {
 
         PushButton {
             objectName: "lessonSolution"
-            visible: root.lessons.state === LessonPlayer.Task
+            visible: root.lessons.state === LessonPlayer.Task && root.lessons.action.length === 0
             text: qsTr("Show me")
             hint: qsTr("Show one possible solution")
             onClicked: root.lessons.showSolution()
         }
         PushButton {
+            // With a rule disabled, the student handles single messages, and may drop one that the task needs.
             visible: root.lessons.state === LessonPlayer.Failed
+                     || (root.lessons.state === LessonPlayer.Task && root.lessons.ruleDisabled)
             text: qsTr("Reset this step")
             hint: qsTr("Start a new cluster and replay the lesson up to this step")
             onClicked: root.lessons.restartStep()

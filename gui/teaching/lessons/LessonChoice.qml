@@ -15,6 +15,7 @@ SmoothRectangle {
     required property bool selectable
     required property bool counting  // votes can be typed in
     property bool votesHidden: false
+    property bool lettered: true
     property int textSize: Theme.titleSize
     property real padding: Theme.gap
     signal picked()
@@ -75,7 +76,7 @@ SmoothRectangle {
 
         TextLabel {
             anchors.centerIn: parent
-            text: root.choice.letter
+            text: root.lettered ? root.choice.letter : root.choice.chosen ? "•" : ""
             isData: true
             fixed: true
             font.weight: Font.DemiBold

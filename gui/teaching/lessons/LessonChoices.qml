@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // LessonChoices lists the choices of the current question in a column or a row. Their letters and ↑ ↓ choose one.
+// If the question is answered on the picture or typed, such choices are listed only once they matter, or for a vote.
 pragma ComponentBehavior: Bound
 
 import QtQuick
@@ -22,15 +23,25 @@ Grid {
     readonly property bool asking: lessons.state === LessonPlayer.Asking
     readonly property bool selectable: asking && lessons.live.round === 0  // a live class chooses by voting
     readonly property int count: question.choices.count
+    readonly property bool voting: counting || lessons.live.round > 0 || question.totalBefore + question.totalAfter > 0
+    readonly property bool picking: question.pick.length > 0 && !voting
+    readonly property int cellWidth: Math.floor((width - (columns - 1) * spacing) / columns)
 
     function move(by: int) {
-        const chosen = question.chosen
-        question.choose(chosen < 0 ? (by > 0 ? 0 : count - 1) : (chosen + by + count) % count)
+        const chosen = question.chosen, listed = question.listed
+        question.choose(chosen < 0 ? (by > 0 ? 0 : listed - 1) : (chosen + by + listed) % listed)
     }
 
-    columns: horizontal ? Math.max(1, count) : 1
+    columns: !horizontal ? 1 : picking ? 3 : Math.max(1, count)
     spacing: Theme.gap
 
+    PickPrompt {
+        width: root.cellWidth
+        visible: root.picking && root.asking
+        lessons: root.lessons
+        textSize: root.textSize
+        editable: !root.forAudience
+    }
     Repeater {
         model: root.question.choices
 
@@ -40,7 +51,10 @@ Grid {
             required property int index
             required property choiceRow row
 
-            width: Math.floor((root.width - (root.columns - 1) * root.spacing) / root.columns)
+            width: root.cellWidth
+            visible: !root.picking || !row.pickable || row.correct
+                     || (row.chosen && !(root.asking && root.question.pick === "number" && !root.forAudience))
+            lettered: !root.picking
             choice: row
             question: root.question
             selectable: root.selectable

@@ -17,6 +17,7 @@ Card {
     readonly property var results: Array.from(lessons.question.results)
     readonly property var misconceptions: Array.from(lessons.lesson.misconceptions)
     readonly property lessonRow nextLesson: lessons.catalog.lessonAfter(lessons.name)
+    readonly property string nextPuzzle: lessons.lesson.label ? lessons.catalog.puzzleAfter(lessons.name) : ""
 
     ScrollPane {
         id: scroll
@@ -125,8 +126,15 @@ Card {
                 visible: root.nextLesson.name.length > 0
                 text: qsTr("Lesson %1").arg(root.nextLesson.label)
                 hint: root.nextLesson.title
-                primary: true
+                primary: root.nextPuzzle.length === 0
                 onClicked: root.lessons.open(root.nextLesson.name)
+            }
+            PushButton {
+                objectName: "lessonPuzzles"
+                visible: root.nextPuzzle.length > 0
+                text: qsTr("This chapter’s puzzles")
+                primary: true
+                onClicked: root.lessons.puzzleRequested(root.nextPuzzle)
             }
         }
     }

@@ -76,7 +76,7 @@ Card {
                 if (root.asking)
                     return root.question.prediction ? qsTr("Predict") : qsTr("Quiz")
                 if (!root.question.revealed)
-                    return qsTr("Watch the cluster")
+                    return root.lessons.state === LessonPlayer.Task ? qsTr("Your turn") : qsTr("Watch the cluster")
                 return root.question.prediction ? qsTr("What happened") : qsTr("The answer")
             }
             font.pixelSize: Theme.smallSize
@@ -147,7 +147,7 @@ Card {
         VoteAgainButton { live: root.lessons.live }
         PushButton {
             objectName: "lessonReveal"
-            text: qsTr("Reveal")
+            text: root.question.tested ? qsTr("Find out") : qsTr("Reveal")
             primary: true
             hint: qsTr("→ or Page Down")
             onClicked: root.lessons.reveal()

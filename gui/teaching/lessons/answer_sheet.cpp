@@ -3,6 +3,7 @@
 
 #include "gui/teaching/lessons/answer_sheet.h"
 
+#include "cluster/lesson/pick.h"
 #include "gui/session/models/text/typed_path.h"
 
 #include <QCoreApplication>
@@ -18,14 +19,12 @@ struct AnswerSheet {
     Q_DECLARE_TR_FUNCTIONS(AnswerSheet)
 };
 
-QString choiceLine(const lesson::Answer& mark, std::size_t choice, std::string_view language) {
-    const base::LocalizedText& words = mark.choices[choice];
+QString choiceLine(const lesson::Answer& mark, std::size_t choice, const QString& text) {
     QStringList notes;
     if (mark.chosen == choice) notes.append(AnswerSheet::tr("predicted"));
     if (mark.actual == choice) notes.append(AnswerSheet::tr("correct"));
     if (choice < mark.before.size()) notes.append(AnswerSheet::tr("1st vote: %1").arg(mark.before[choice]));
     if (choice < mark.after.size()) notes.append(AnswerSheet::tr("2nd vote: %1").arg(mark.after[choice]));
-    const QString text = QString::fromStdString(words.in(language));
     const QString line = QStringLiteral("   %1  %2").arg(letterOf(choice), text);
     return notes.isEmpty() ? line : QStringLiteral("%1  [%2]").arg(line, notes.join(QStringLiteral("; ")));
 }
@@ -41,6 +40,11 @@ QString verdictOf(const lesson::Answer& mark) {
 
 bool hasVotes(const lesson::Answer& mark) {
     return std::ranges::any_of(mark.before, std::identity()) || std::ranges::any_of(mark.after, std::identity());
+}
+
+base::LocalizedText chosenText(const lesson::Step& step, const lesson::Answer& mark) {
+    if (!mark.other.empty()) return lesson::pickedText(step.pick, mark.other);
+    return mark.chosen ? mark.choices[*mark.chosen] : base::LocalizedText();
 }
 
 QString letterOf(const std::optional<std::size_t>& choice) {
@@ -73,7 +77,9 @@ QString answerSheetText(const lesson::Run& run, std::string_view language, const
     for (const lesson::Answer& mark : marks) {
         lines.append(QString());
         lines.append(QStringLiteral("%1. %2 %3").arg(++number).arg(verdictOf(mark), said(mark.question)));
-        for (std::size_t i = 0; i < mark.choices.size(); ++i) lines.append(choiceLine(mark, i, language));
+        for (std::size_t i = 0; i < mark.choices.size(); ++i) lines.append(choiceLine(mark, i, said(mark.choices[i])));
+        if (!mark.other.empty())
+            lines.append(choiceLine(mark, mark.choices.size(), said(chosenText(run.lesson().steps[mark.step], mark))));
     }
     return lines.join(u'\n') + u'\n';
 }

@@ -28,5 +28,6 @@ QString answerSheetText(const lesson::Run& run, std::string_view language, const
 base::Result<QString> saveAnswerSheet(const QString& text, const std::string& lesson, const QDateTime& when);
 
 bool hasVotes(const lesson::Answer& mark);
+base::LocalizedText chosenText(const lesson::Step& step, const lesson::Answer& mark);  // empty without an answer
 
 }  // namespace raftarium::gui

@@ -3,6 +3,7 @@
 
 #include "gui/teaching/lessons/lesson_catalog.h"
 
+#include "cluster/course/course_file.h"
 #include "cluster/lesson/library.h"
 #include "gui/teaching/lessons/lesson_text.h"
 
@@ -33,7 +34,7 @@ QList<LessonRow> LessonCatalog::lessons() const {
 }
 
 LessonRow LessonCatalog::describe(const lesson::Lesson& source) const {
-    const LessonProgress::Place place = m_progress.of(source.name);
+    const lesson::Position place = positionIn(source);
     LessonRow row;
     row.name = QString::fromStdString(source.name);
     row.label = QString::fromStdString(source.label());
@@ -61,8 +62,25 @@ LessonRow LessonCatalog::lessonAfter(const QString& name) const {
     return next ? describe(*next) : LessonRow();
 }
 
-void LessonCatalog::saveProgress(const std::string& name, LessonProgress::Place place) {
-    m_progress.keep(name, std::move(place));
+QString LessonCatalog::puzzleAfter(const QString& name) const {
+    const auto partOf = [](const std::string& wanted) {
+        const auto found = wanted.empty() ? base::Result<lesson::Lesson>(lesson::Lesson()) : lesson::findLesson(wanted);
+        return found ? found->part : 0;
+    };
+    const int part = partOf(name.toStdString());
+    const auto outline = course::builtInOutline();
+    if (part == 0 || !outline || partOf(lesson::nameOfLessonAfter(name.toStdString())) == part) return {};
+    for (const course::Item& item : outline->items)
+        if (item.kind == course::ItemKind::puzzle && item.part == part) return QString::fromStdString(item.name);
+    return {};
+}
+
+lesson::Position LessonCatalog::positionIn(const lesson::Lesson& source) const {
+    return lesson::positionIn(source, [this](const std::string& name) { return m_progress.of(name); });
+}
+
+void LessonCatalog::saveProgress(const lesson::Lesson& source, const lesson::Position& position) {
+    m_progress.keep(source.name, lesson::progressAt(source, position));
     invalidateRows();
 }
 

@@ -41,8 +41,11 @@ public:
     // Returns the lesson that follows the named one in the course, or an empty row.
     Q_INVOKABLE raftarium::gui::LessonRow lessonAfter(const QString& name) const;
 
-    LessonProgress::Place progressOf(const std::string& name) const { return m_progress.of(name); }
-    void saveProgress(const std::string& name, LessonProgress::Place place);
+    // Returns the first puzzle of the chapter if the named lesson is its last one, or else an empty string.
+    Q_INVOKABLE QString puzzleAfter(const QString& name) const;
+
+    lesson::Position positionIn(const lesson::Lesson& source) const;
+    void saveProgress(const lesson::Lesson& source, const lesson::Position& position);
 
     bool fewerStops() const { return m_fewerStops; }
     void setFewerStops(bool on);

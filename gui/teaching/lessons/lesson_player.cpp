@@ -5,8 +5,9 @@
 
 #include "cluster/lesson/etcd_support.h"
 #include "cluster/lesson/library.h"
-#include "cluster/lesson/saved_answers.h"
+#include "cluster/lesson/pick.h"
 #include "gui/session/models/text/say.h"
+#include "gui/teaching/lessons/lesson_text.h"
 
 #include <algorithm>
 #include <utility>
@@ -41,11 +42,14 @@ LessonPlayer::LessonPlayer(Session& session, Session::Clock clock, std::unique_p
         while (m_playback.captions.reviewing()) m_playback.captions.goForward();
         publish();
     });
-    m_session.actions()->setObjection(this, [this] { return whyNoAction(); });
+    m_session.actions()->setObjection(this, [this](const control::Action* action) { return whyNoAction(action); });
+    m_session.selection()->setPicker(
+        [this](observe::NodeId node, const observe::Subject& subject) { return takeAsAnswer(node, subject); });
 }
 
 LessonPlayer::~LessonPlayer() {
     m_session.actions()->setObjection(this, {});
+    m_session.selection()->setPicker({});
     m_runner.reset();
     m_worker.waitForDone();
 }
@@ -71,7 +75,7 @@ base::Status LessonPlayer::tryOpen(const QString& source, int step, bool onEtcd)
     m_playback.source = source;
     m_playback.row = m_catalog.describe(*found);
     const auto resumeStep = static_cast<std::size_t>(std::clamp(step, 1, m_playback.row.steps) - 1);
-    std::vector<lesson::Answer> answers = lesson::inShownOrder(*found, m_catalog.progressOf(found->name).marks);
+    std::vector<lesson::Answer> answers = m_catalog.positionIn(*found).answers;
     m_runner = std::make_unique<LessonRunner>(std::move(*found), resumeStep, std::move(answers), m_worker);
     m_runner->run().setChecker(m_session.invariants()->checker());
     connect(m_runner.get(), &LessonRunner::commandFinished, this, &LessonPlayer::poll);
@@ -140,15 +144,14 @@ void LessonPlayer::pollSuspended() {
 }
 
 void LessonPlayer::saveProgress() {
-    const std::string& lessonName = m_runner->run().lesson().name;
-    LessonProgress::Place place{.done = true, .step = 0, .marks = {}};
+    const lesson::Lesson& source = m_runner->run().lesson();
+    lesson::Position position{.done = true, .step = 0, .answers = {}};
     if (m_runner->run().phase() != Phase::ended) {
         const bool started = m_runner->step() > 0 && (m_runner->resuming() || !m_runner->settingUp());
         const int reached = static_cast<int>(m_runner->step()) + 1;  // step() is lower after going back
-        place = {m_catalog.progressOf(lessonName).done, started ? reached : 0,
-                 lesson::inFileOrder(m_runner->run().lesson(), m_runner->answers())};
+        position = {m_catalog.positionIn(source).done, started ? reached : 0, m_runner->answers()};
     }
-    m_catalog.saveProgress(lessonName, std::move(place));
+    m_catalog.saveProgress(source, position);
 }
 
 void LessonPlayer::poll() {
@@ -188,6 +191,11 @@ void LessonPlayer::followRun() {
     // A step without text can begin and end within one update. Its view still applies to the steps after it.
     const std::size_t firstUnseen = previous.first + (previous.second == Phase::starting ? 0 : 1);
     if (run.phase() == Phase::starting ? run.step() > firstUnseen : newStep) beginStep();
+    if (!newStep && run.phase() != Phase::starting && run.current().done &&
+        (run.phase() == Phase::task) != (previous.second == Phase::task)) {
+        emit viewRequested(QString::fromStdString(run.viewChoice().view), QString::fromStdString(run.view().tab), true);
+        m_view.beginStep(run.view());
+    }
     if (run.phase() == Phase::caption) addCaption();
     if (run.isStoppedAtAnnouncement()) {
         m_playback.captions.add(run, 0, edgeNs, m_view.disc());
@@ -197,13 +205,15 @@ void LessonPlayer::followRun() {
 
 void LessonPlayer::beginStep() {
     const lesson::View view = m_runner->run().view();
-    const bool task = m_runner->run().phase() != Phase::starting && !m_runner->run().current().task.empty();
+    const Phase phase = m_runner->run().phase();
+    const bool task = phase != Phase::starting && phase != Phase::question && !m_runner->run().current().task.empty();
+    const std::string tab = phase == Phase::question && m_runner->run().current().done ? "" : view.tab;  // the task's
     m_playback.solving = false;
     // A question closes an earlier step's tab, because it needs the room.
-    if (!view.picture.empty() || !view.tab.empty() || m_runner->run().phase() == Phase::question)
-        emit viewRequested(QString::fromStdString(view.picture), QString::fromStdString(view.tab), task);
-    else if (task)
-        emit viewRequested(QStringLiteral("ring"), {}, task);  // the ring has nodes to click
+    if (!view.picture.empty() || !tab.empty() || phase == Phase::question)
+        emit viewRequested(QString::fromStdString(view.picture), QString::fromStdString(tab), task);
+    else if (task)  // the student may have switched to a view that has nothing to click
+        emit viewRequested(QString::fromStdString(m_runner->run().viewChoice().view), {}, task);
     if (!m_runner->run().current().replay) m_view.beginStep(view);
 }
 
@@ -227,13 +237,14 @@ void LessonPlayer::next() {
         m_live.setJoinScreenShown(false);
     else if (stoppedAtAnnouncement())
         startAnnouncedStep();
-    else if (state() == Running || (state() == Task && m_playback.solving) || (state() == Reading && justAppeared))
+    else if (state() == Running || (state() == Task && m_playback.solving && !m_runner->run().current().typed) ||
+             (state() == Reading && justAppeared))
         queueNext();
     else if (state() == Reading || state() == Reviewing)
         advance();
     else if (state() == Asking && (m_live.hasVotes() || m_question.settleAnswer() || skipConfirmed()))
         reveal();
-    else if (state() == Task && skipConfirmed())
+    else if (state() == Task && (!action().isEmpty() || skipConfirmed()))
         showSolution();
 }
 
@@ -310,7 +321,10 @@ void LessonPlayer::showSolution() {
     m_session.time()->resume();
     m_playback.solving = true;
     m_playback.skipPromptNs.reset();
-    m_runner->run().showSolution();
+    if (m_runner->run().current().typed)
+        emit consoleRequested(action());
+    else
+        m_runner->run().showSolution();
     poll();
 }
 
@@ -331,14 +345,39 @@ double LessonPlayer::replayStart() const { return canReplay() ? static_cast<doub
 double LessonPlayer::replayEnd() const { return canReplay() ? static_cast<double>(describedPeriod()->endNs) : 0; }
 
 // An action during a question could give the answer away or change it.
-QString LessonPlayer::whyNoAction() const {
+QString LessonPlayer::whyNoAction(const control::Action* action) const {
     if (!m_runner) return {};
     if (state() == Preparing) return tr("The lesson is still preparing the cluster.");
     if (state() == Resuming) return tr("The lesson is still replaying up to the step where you left off.");
-    if (!m_runner->run().lesson().played.empty()) return tr("Nodes cannot be controlled while a schedule is playing.");
-    if (m_runner->run().phase() == Phase::question)
+    const lesson::Run& run = m_runner->run();
+    if (!run.lesson().played.empty() && run.phase() != Phase::task)
+        return tr("Nodes cannot be controlled while a schedule is playing.");
+    if (run.phase() == Phase::question)
         return tr("Answer the question first. You can control the cluster once the answer is revealed.");
+    if (!run.allows(action))
+        return tr("This step needs another action: %1").arg(lessonText(run.action(), m_catalog.language()));
     return {};
+}
+
+bool LessonPlayer::takeAsAnswer(observe::NodeId node, const observe::Subject& subject) {
+    if (state() != Asking || suspended() || m_live.round() != 0) return false;
+    const lesson::Pick pick = m_runner->run().current().pick;
+    const observe::ClusterState& shown = m_session.view();
+    const auto* const entry = std::get_if<observe::EntryRef>(&subject);
+    const auto* const message = std::get_if<telemetry::MessageKey>(&subject);
+    std::string value;
+    if (pick == lesson::Pick::node && node != 0 && message == nullptr) value = shown.nameOf(node);
+    if (pick == lesson::Pick::entry && entry != nullptr) value = std::to_string(entry->index);
+    if (pick == lesson::Pick::message && message != nullptr) {
+        const observe::TimeNs atNs = m_session.player()->atNs();
+        for (const observe::Flight& flight : m_session.history().flights(atNs, atNs))
+            if (flight.message.key == *message)
+                value = lesson::linkValue(shown.nameOf(flight.message.from), shown.nameOf(flight.message.to));
+    }
+    if (value.empty()) return false;
+    m_question.pickValue(QString::fromStdString(value));
+    publish();
+    return true;
 }
 
 }  // namespace raftarium::gui

@@ -68,7 +68,9 @@ class LessonPlayer : public QObject {
     Q_PROPERTY(QString stageTerm READ stageTerm NOTIFY displayChanged)    // the new term that the stage illustrates
     Q_PROPERTY(int replayedStep READ replayedStep NOTIFY displayChanged)  // for a review question, from 1; or 0
     Q_PROPERTY(bool stageHidden READ stageHidden NOTIFY displayChanged)   // for a review question without a picture
+    Q_PROPERTY(QString workspace READ workspace NOTIFY displayChanged)    // in place of the stage, or empty
 
+    Q_PROPERTY(QString action READ action NOTIFY navigationChanged)  // what Next does in a directed task, or empty
     Q_PROPERTY(bool canGoBack READ canGoBack NOTIFY navigationChanged)
     Q_PROPERTY(bool canGoNext READ canGoNext NOTIFY navigationChanged)
     Q_PROPERTY(bool canReplay READ canReplay NOTIFY navigationChanged)
@@ -108,7 +110,7 @@ public:
     void resume();
 
     // Handles the Next key. Depending on the state, it advances, queues the press, reveals the answer or shows the
-    // solution. Skipping a question or a task takes a second press.
+    // solution. Skipping a question, or a task that is not directed, takes a second press.
     Q_INVOKABLE void next();
     Q_INVOKABLE void advance();  // leaves the current caption at once
     Q_INVOKABLE void goBack();   // cancels a queued Next, or else shows the previous caption
@@ -146,6 +148,8 @@ public:
     QString stageTerm() const { return m_shown.display.stageTerm; }
     int replayedStep() const { return m_shown.display.replayedStep; }
     bool stageHidden() const { return m_shown.display.stageHidden; }
+    QString workspace() const { return m_shown.display.workspace; }
+    QString action() const { return m_shown.navigation.action; }
     bool canGoBack() const { return m_shown.navigation.canGoBack; }
     bool canGoNext() const { return m_shown.navigation.canGoNext; }
     bool canReplay() const { return m_shown.navigation.canReplay; }
@@ -167,9 +171,11 @@ signals:
     void ready();  // the first caption, question or task since open() is shown
     // A step names a view (as --view does), an inspector tab, or both. `task` is true if the student has to act.
     void viewRequested(const QString& view, const QString& tab, bool task);
-    void replayRequested();  // play from replayStart() to replayEnd() at normal speed
-    void settled();          // a suspended lesson has no command in flight, so its cluster can be paused
+    void consoleRequested(const QString& line);  // enter this in the console
+    void replayRequested();                      // play from replayStart() to replayEnd() at normal speed
+    void settled();  // a suspended lesson has no command in flight, so its cluster can be paused
     void handoutRequested();
+    void puzzleRequested(const QString& name);
     void left();  // the lesson's cluster can be deleted
 
 private:
@@ -197,12 +203,13 @@ private:
         struct Display {
             Looks looks = 0;
             QStringList mentionedValues;
-            QString stageTerm;
+            QString stageTerm, workspace;
             int replayedStep = 0;
             bool timersShown = false, stageHidden = false;
             bool operator==(const Display&) const = default;
         } display;
         struct Navigation {
+            QString action;
             bool canGoBack = false, canGoNext = false, canReplay = false, confirmingSkip = false, nextQueued = false;
             bool operator==(const Navigation&) const = default;
         } navigation;
@@ -240,7 +247,8 @@ private:
     void startAnnouncedStep();
     void queueNext();
     bool skipConfirmed();
-    QString whyNoAction() const;
+    QString whyNoAction(const control::Action* action) const;
+    bool takeAsAnswer(observe::NodeId node, const observe::Subject& subject);
 
     // These are in lesson_player_state.cpp.
     State currentState() const;

@@ -81,6 +81,8 @@ LessonPlayer::Snapshot::Caption LessonPlayer::currentCaption() const {
         out.text = lessonText(run.text(), language);
         if (now != Failed) out.shared = run.text();
         if (const auto due = run.hint()) out.hint = lessonText(*due, language);
+    } else if (now == Running && run.current().done && run.phase() != Phase::starting) {
+        out.text = tr("Let’s see what happens.");
     } else if ((now == Asking || now == Running) && questionHidesCaption(run, entry)) {
         out.text = now == Asking ? tr("What do you think? Choose an answer.") : tr("Let’s see what happens.");
     } else if (now == Finished && entry && run.lesson().steps[entry->step].review) {
@@ -100,9 +102,10 @@ LessonPlayer::Snapshot::Caption LessonPlayer::currentCaption() const {
 // A cluster that is forced to continue from one node discards committed entries.
 bool LessonPlayer::violationExpected() const {
     const auto forcesNewCluster = [](const lesson::Step& one) {
-        return std::ranges::any_of(one.commands, [](const lesson::Command& command) {
+        const auto forces = [](const lesson::Command& command) {
             return command.action<control::ForceNewCluster>() != nullptr;
-        });
+        };
+        return std::ranges::any_of(one.commands, forces) || std::ranges::any_of(one.solution, forces);
     };
     return ruleDisabled() || (m_runner && std::ranges::any_of(m_runner->run().lesson().steps, forcesNewCluster));
 }
@@ -134,6 +137,9 @@ LessonPlayer::Snapshot LessonPlayer::snapshot() const {
     const lesson::Step& step = run.lesson().steps[shownStep()];
     out.display.stageHidden = step.hasNoPicture() && now != Resuming && now != Failed && now != Finished;
     if (m_playback.suspended) return out;
+    if (now == Asking || now == Task || now == Reading || (now == Running && run.phase() != Phase::starting))
+        out.display.workspace = QString::fromStdString(step.view.workspace);
+    if (now == Task) out.navigation.action = lessonText(run.action(), m_catalog.language());
     out.navigation.canGoBack = m_playback.queue.queued() || (now != Resuming && captions.canGoBack(isPrompt(now)));
     out.navigation.canGoNext = atCaption || now == Running || now == Asking || now == Task;
     out.navigation.canReplay = describedPeriod() != nullptr;
@@ -173,6 +179,12 @@ void LessonPlayer::showPicture() {
     if (now != Asking || replayed) options.pendingRequest.clear();
     // A caption that stays above a question keeps its targets.
     if (entry && now == Asking && !questionHidesCaption(run, entry)) options.targets = entry->view.targets;
+    if (const std::string picked = run.pickedValue(); now == Asking && run.current().pick != lesson::Pick::none) {
+        // The marks of the previous caption would look like an answer.
+        options.targets.clear();
+        if (run.current().pick == lesson::Pick::node && !picked.empty())
+            options.targets.push_back({observe::TargetKind::node, picked});
+    }
     if (m_playback.beside) {
         observe::ViewChoice beside = options;
         // Files and settings are read from the first cluster only.

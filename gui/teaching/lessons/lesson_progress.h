@@ -5,7 +5,7 @@
 // A stored value that cannot be read is ignored. It is used on the GUI thread.
 #pragma once
 
-#include "cluster/lesson/run.h"
+#include "cluster/lesson/progress.h"
 
 #include <QSettings>
 #include <QString>
@@ -21,17 +21,11 @@ class LessonProgress {
 public:
     static constexpr int kStepsMost = 999;
 
-    struct Place {
-        bool done = false;                  // it was completed at least once
-        int step = 0;                       // the step to resume at, from 1; 0 to start over
-        std::vector<lesson::Answer> marks;  // the answers so far; only chosen, before and after are stored
-    };
-
     // Without a store, progress lasts only until the app quits.
     explicit LessonProgress(std::unique_ptr<QSettings> store = nullptr) : m_store(std::move(store)) {}
 
-    Place of(const std::string& name) const;
-    void keep(const std::string& name, Place place);
+    lesson::Progress of(const std::string& name) const;
+    void keep(const std::string& name, lesson::Progress progress);
 
     bool fewerStops() const { return flag("fewerStops"); }  // see LessonCatalog
     void setFewerStops(bool on) { setFlag("fewerStops", on); }
@@ -44,7 +38,7 @@ private:
     void setFlag(const char* key, bool on);
 
     std::unique_ptr<QSettings> m_store;
-    std::map<std::string, Place> m_places;  // saved since the app started
+    std::map<std::string, lesson::Progress> m_places;  // saved since the app started
 };
 
 }  // namespace raftarium::gui

@@ -81,7 +81,8 @@ struct ChoiceRow {
     Q_PROPERTY(QString letter MEMBER letter CONSTANT)
     Q_PROPERTY(QString text MEMBER text CONSTANT)
     Q_PROPERTY(bool chosen MEMBER chosen CONSTANT)
-    Q_PROPERTY(bool correct MEMBER correct CONSTANT)  // false until the answer is revealed
+    Q_PROPERTY(bool correct MEMBER correct CONSTANT)    // false until the answer is revealed
+    Q_PROPERTY(bool pickable MEMBER pickable CONSTANT)  // it is chosen on the picture, or typed
     // The hands counted before and after the class discussion, or -1 if they were not counted.
     Q_PROPERTY(int votesBefore MEMBER votesBefore CONSTANT)
     Q_PROPERTY(int votesAfter MEMBER votesAfter CONSTANT)
@@ -90,6 +91,7 @@ public:
     QString letter, text;
     bool chosen = false, correct = false;
     int votesBefore = -1, votesAfter = -1;
+    bool pickable = false;
     friend bool operator==(const ChoiceRow&, const ChoiceRow&) = default;
 };
 
@@ -100,6 +102,7 @@ struct ResultRow {
     Q_PROPERTY(QString question MEMBER question CONSTANT)
     Q_PROPERTY(QString chosenLetter MEMBER chosenLetter CONSTANT)  // empty if the question was skipped
     Q_PROPERTY(QString correctLetter MEMBER correctLetter CONSTANT)
+    Q_PROPERTY(QString pickedText MEMBER pickedText CONSTANT)  // only for a question that is answered on the picture
     Q_PROPERTY(QString correctText MEMBER correctText CONSTANT)
     Q_PROPERTY(bool correct MEMBER correct CONSTANT)
     Q_PROPERTY(bool voted MEMBER voted CONSTANT)    // the chosen answer won a vote, or the vote was tied
@@ -108,6 +111,7 @@ struct ResultRow {
 public:
     QString question, chosenLetter, correctLetter, correctText;
     bool correct = false, review = false, voted = false;
+    QString pickedText{};
     friend bool operator==(const ResultRow&, const ResultRow&) = default;
 };
 

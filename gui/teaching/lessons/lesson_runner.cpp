@@ -53,7 +53,7 @@ control::CreateOptions LessonRunner::clusterOptions() const {
     control::CreateOptions options = m_run.lesson().cluster;
     if (m_startup == Startup::electing)
         options.pace = control::PacePreset::classroom;
-    else if (resuming() && canChangePace(m_run.lesson()))
+    else if (resuming() && canChangePace(m_run.lesson()) && !m_run.lesson().rewindable)
         options.pace = control::PacePreset::etcd;
     return options;
 }
@@ -110,6 +110,7 @@ void LessonRunner::replayStep() {
         for (std::size_t i = 0; i < saved.before.size(); ++i) m_run.setVotes(i, false, saved.before[i]);
         for (std::size_t i = 0; i < saved.after.size(); ++i) m_run.setVotes(i, true, saved.after[i]);
         if (saved.chosen) m_run.answer(*saved.chosen);
+        if (!saved.other.empty()) m_run.pick(saved.other);
         m_run.revealAnyway();
     }
 }

@@ -10,6 +10,15 @@
 #include <utility>
 
 namespace raftarium::gui {
+namespace {
+
+// A schedule's held messages are normally hidden.
+bool needsMessageCards(const lesson::Run& run) {
+    return run.phase() == lesson::Run::Phase::task ||
+           (run.phase() == lesson::Run::Phase::question && run.current().pick == lesson::Pick::message);
+}
+
+}  // namespace
 
 void LessonView::reset() {
     m_selected = {};
@@ -65,7 +74,7 @@ void LessonView::showOptions(observe::ViewChoice choice) {
 
 Looks LessonView::looks(const lesson::Run& run, const std::string& disc) const {
     if (const schedule::Schedule* played = schedule::builtInSchedule(run.lesson().played))
-        return looksForSchedule(*played);
+        return looksForSchedule(*played) & ~(needsMessageCards(run) ? Looks(look::Scripted) : Looks());
     if (run.lesson().looks.empty()) return {};
     Looks looks{look::Values};
     if (run.lesson().looks == "sheet") looks |= look::Sheet;

@@ -3,6 +3,7 @@
 
 #include "gui/teaching/lessons/question_model.h"
 
+#include "cluster/lesson/pick.h"
 #include "gui/session/models/text/say.h"
 #include "gui/teaching/lessons/answer_sheet.h"
 #include "gui/teaching/lessons/lesson_text.h"
@@ -77,6 +78,15 @@ void QuestionModel::choose(int choice) {
     publish();
 }
 
+void QuestionModel::pickValue(const QString& value) {
+    if (!shownMark() || shownMark()->actual) return;
+    // An input method may send full-width digits.
+    bool isNumber = false;
+    const qlonglong number = value.normalized(QString::NormalizationForm_KC).trimmed().toLongLong(&isNumber);
+    m_run->pick((isNumber ? QString::number(number) : value).toStdString());
+    publish();
+}
+
 void QuestionModel::setVotes(int choice, bool afterDiscussion, int votes) {
     if (!shownMark() || shownMark()->actual || choice < 0) return;
     m_run->setVotes(static_cast<std::size_t>(choice), afterDiscussion, votes);
@@ -111,26 +121,38 @@ QuestionModel::Question QuestionModel::readQuestion() const {
     const lesson::Answer* const mark = shownMark();
     if (!mark) return {};
     const auto isAlwaysCorrect = [](const lesson::Choice& choice) { return choice.right.text() == "1"; };
+    const lesson::Step& step = m_run->lesson().steps[mark->step];
+    const std::string_view pick =
+        step.pick == lesson::Pick::none ? "" : lesson::kPickNames.at(static_cast<std::size_t>(step.pick) - 1);
     return {lessonText(mark->question, m_language), static_cast<int>(mark - m_run->answers().data()) + 1,
-            std::ranges::none_of(m_run->lesson().steps[mark->step].choices, isAlwaysCorrect)};
+            std::ranges::none_of(step.choices, isAlwaysCorrect), step.done.has_value(),
+            QString::fromUtf8(pick.data(), std::ssize(pick))};
 }
 
 std::vector<ChoiceRow> QuestionModel::readChoices() const {
     std::vector<ChoiceRow> rows;
     const lesson::Answer* const mark = shownMark();
-    for (std::size_t i = 0; mark && i < mark->choices.size(); ++i)
+    if (!mark) return rows;
+    const lesson::Step& step = m_run->lesson().steps[mark->step];
+    for (std::size_t i = 0; i < mark->choices.size(); ++i)
         rows.push_back({letterOf(i), lessonText(mark->choices[i], m_language), mark->chosen == i, mark->actual == i,
-                        votesFor(mark->before, i), votesFor(mark->after, i)});
+                        votesFor(mark->before, i), votesFor(mark->after, i), !step.choices[i].value.empty()});
+    if (!mark->other.empty())
+        rows.push_back(
+            {letterOf(mark->chosen), lessonText(chosenText(step, *mark), m_language), true, false, -1, -1, true});
     return rows;
 }
 
 QList<ResultRow> QuestionModel::readResults() const {
     QList<ResultRow> rows;
     if (!m_run) return rows;
-    for (const lesson::Answer& mark : m_run->answers())
+    for (const lesson::Answer& mark : m_run->answers()) {
+        const lesson::Step& step = m_run->lesson().steps[mark.step];
         rows.append({lessonText(mark.question, m_language), letterOf(mark.chosen), letterOf(mark.actual),
                      mark.actual ? lessonText(mark.choices[*mark.actual], m_language) : QString(), mark.right(),
-                     m_run->lesson().steps[mark.step].review, mark.chosen ? isChosenByClass(mark) : hasVotes(mark)});
+                     step.review, mark.chosen ? isChosenByClass(mark) : hasVotes(mark)});
+        if (step.pick != lesson::Pick::none) rows.back().pickedText = lessonText(chosenText(step, mark), m_language);
+    }
     return rows;
 }
 

@@ -27,9 +27,13 @@ class QuestionModel : public QObject {
     Q_PROPERTY(int number READ number NOTIFY questionChanged)  // from 1
     // True if the cluster decides the answer, and false for a question of knowledge.
     Q_PROPERTY(bool prediction READ prediction NOTIFY questionChanged)
+    // "node", "entry", "message" or "number" if the question is answered on the picture or typed, and otherwise empty.
+    Q_PROPERTY(QString pick READ pick NOTIFY questionChanged)
+    Q_PROPERTY(bool tested READ tested NOTIFY questionChanged)           // the student finds the answer by a task
     Q_PROPERTY(raftarium::gui::Rows* choices READ choiceModel CONSTANT)  // of choiceRow
-    Q_PROPERTY(int chosen READ chosen NOTIFY choicesChanged)             // -1 if no choice is
-    Q_PROPERTY(int totalBefore READ totalBefore NOTIFY choicesChanged)   // the votes in the first round
+    Q_PROPERTY(int listed READ listed NOTIFY choicesChanged)  // the rows, except one for an answer of another value
+    Q_PROPERTY(int chosen READ chosen NOTIFY choicesChanged)  // -1 if no choice is
+    Q_PROPERTY(int totalBefore READ totalBefore NOTIFY choicesChanged)  // the votes in the first round
     Q_PROPERTY(int totalAfter READ totalAfter NOTIFY choicesChanged)
     Q_PROPERTY(QString voteSummary READ voteSummary NOTIFY choicesChanged)   // "A 9 → 4 · B 3 → 8", or empty
     Q_PROPERTY(bool chosenByClass READ chosenByClass NOTIFY choicesChanged)  // the chosen answer won the vote
@@ -47,8 +51,11 @@ public:
     QString text() const { return m_question.text; }
     int number() const { return m_question.number; }
     bool prediction() const { return m_question.prediction; }
+    QString pick() const { return m_question.pick; }
+    bool tested() const { return m_question.tested; }
     Rows* choiceModel() { return &m_choices; }
     const std::vector<ChoiceRow>& choices() const { return m_choices.rows(); }
+    int listed() const { return shownMark() != nullptr ? static_cast<int>(shownMark()->choices.size()) : 0; }
     int chosen() const;
     bool chosenByClass() const;
     int totalBefore() const { return total(&ChoiceRow::votesBefore); }
@@ -59,6 +66,7 @@ public:
     QString score() const { return m_score; }
 
     Q_INVOKABLE void choose(int choice);
+    Q_INVOKABLE void pickValue(const QString& value);  // see cluster/lesson/pick.h
     Q_INVOKABLE void setVotes(int choice, bool afterDiscussion, int votes);
     // If nothing is chosen, chooses what most of the class voted for. Returns whether the question now has an answer.
     bool settleAnswer();
@@ -78,7 +86,8 @@ private:
     struct Question {
         QString text;
         int number = 0;
-        bool prediction = false;
+        bool prediction = false, tested = false;
+        QString pick;
         friend bool operator==(const Question&, const Question&) = default;
     };
 

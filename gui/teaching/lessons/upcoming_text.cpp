@@ -74,6 +74,8 @@ UpcomingText upcomingTextOf(const lesson::Run& run, const observe::ClusterState&
     using Phase = lesson::Run::Phase;
     if (run.phase() == Phase::ended) return {};
     Forecast forecast(state, run.names());
+    if (run.phase() == Phase::question && run.current().done)
+        return {.text = forecast.preview(run.current().task, language), .isTask = true};
     if (run.phase() != Phase::caption) {
         if (run.phase() == Phase::starting) forecast.remember(run.current());
         forecast.runCommands(run.current());

@@ -154,6 +154,7 @@ void ViewItem::leave() {
 void ViewItem::activate(const HitArea& area) {
     if (!session()) return;
     const HitArea target = area;  // a receiver of the signals below may replace the output
+    if (session()->selection()->pick(target.node, target.subject)) return;
     if (target.node != 0) session()->roster()->select(session()->roster()->nameOf(target.node));
     if (hasSubject(target)) session()->selection()->select(target.subject);
     if (!target.fold.empty()) session()->views()->toggleFold(m_name.toStdString(), target.fold);

@@ -112,6 +112,8 @@ MouseArea {
         return under.kind === "node" ? under.name : under.node ?? ""
     }
     function click(x: real, y: real) {
+        if (scene.pick(x, y))
+            return
         const under = root.under(x, y)
         if (under.kind === "node" || under.kind === "cell" || under.kind === "watcher")
             session.roster.select(under.name ?? under.node)

@@ -165,10 +165,19 @@ std::optional<Card> trail(const ViewInput& input, const Target& target) {
     const auto found = observe::putTrail(*input.history, observe::EntryRef{entry->index, entry->term}, input.now);
     if (!found) return std::nullopt;
     Card object{Icon::entry, QString::fromStdString(entryName(*input.state, *entry->operation))};
-    for (const observe::TrailInstant& instant : found->instants)
-        if (const QString pattern = stagePattern(static_cast<observe::PutStep>(instant.step));
-            !pattern.isEmpty() && instant.atNs() <= input.now)
-            object.lines.push_back({pattern.arg(nameOf(input, instant.node)), Mark::number});
+    const observe::TrailInstant* const event = found->at(observe::PutStep::eventSeen);
+    const bool isOnFollower = event != nullptr && event->node != found->leader && event->atNs() <= input.now;
+    for (const observe::TrailInstant& instant : found->instants) {
+        const auto step = static_cast<observe::PutStep>(instant.step);
+        const QString pattern = stagePattern(step), node = nameOf(input, instant.node);
+        // A follower's event comes from its own store, not from the leader's.
+        if (pattern.isEmpty() || instant.atNs() > input.now || (isOnFollower && step == observe::PutStep::applied))
+            continue;
+        if (isOnFollower && step == observe::PutStep::eventSeen)
+            object.lines.push_back(
+                {QCoreApplication::translate("Ring", "%1 is notified, and applies it").arg(node), Mark::number});
+        object.lines.push_back({pattern.arg(node), Mark::number});
+    }
     return object;
 }
 

@@ -82,6 +82,7 @@ public:
     // Under the pointer: {kind: "node"|"message"|"cell"|"client"|"watcher"|"link"|"wall"|"", text: what it is, ...}.
     Q_INVOKABLE QVariantMap at(qreal x, qreal y);
     Q_INVOKABLE void hover(qreal x, qreal y);
+    Q_INVOKABLE bool pick(qreal x, qreal y);       // see Selection::Picker
     Q_INVOKABLE void select(qreal x, qreal y);     // the message or entry there; nothing there: nothing is selected
     Q_INVOKABLE void resolve(const QString& how);  // delivers, drops or duplicates the selected message
     Q_INVOKABLE void stroke(qreal x, qreal y);     // one more point of the wall being drawn

@@ -114,6 +114,11 @@ void StageItem::hover(qreal x, qreal y) {
     redraw();
 }
 
+bool StageItem::pick(qreal x, qreal y) {
+    const HitArea area = hasFrame() ? hitAt({x, y}).area : HitArea();
+    return session()->selection()->pick(area.node, area.subject);
+}
+
 void StageItem::select(qreal x, qreal y) {
     observe::Subject subject = hasFrame() ? hitAt({x, y}).area.subject : observe::Subject();
     // A link has room for only a few held messages, so a second click selects the next one.

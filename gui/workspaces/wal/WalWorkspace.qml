@@ -15,6 +15,7 @@ FocusScope {
     id: root
 
     required property Session session
+    property bool bytesShown: true
     readonly property var hints: [
         { keys: "Ctrl+F", text: qsTr("Filter") },
         { keys: "Ctrl+G", text: qsTr("Go to index") }
@@ -31,7 +32,7 @@ FocusScope {
     function focusNextPane() {
         if (recordPane.activeFocus)
             fieldPane.focusContent()
-        else if (fieldPane.activeFocus)
+        else if (fieldPane.activeFocus && bytesShown)
             bytePane.focusContent()
         else
             recordPane.focusContent()
@@ -188,6 +189,7 @@ FocusScope {
             }
             BytePane {
                 id: bytePane
+                visible: root.bytesShown
                 T.SplitView.fillHeight: true
                 T.SplitView.minimumHeight: 150 * Theme.u
                 tree: fields

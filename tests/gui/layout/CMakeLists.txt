@@ -11,7 +11,7 @@ target_link_libraries(show_lesson PRIVATE raftarium_test_layout raftarium_test_r
 raftarium_unity(show_lesson)
 target_compile_options(show_lesson PRIVATE -fPIC)
 target_precompile_headers(show_lesson REUSE_FROM raftarium_test_gui)
-add_dependencies(show_lesson raftarium-node raftarium-node-mutant)
+add_dependencies(show_lesson raftarium-node raftarium-node-mutant raftariumctl)
 
 # Each test plays one lesson and checks the layout at every stop. It takes one slot, because it often waits for the cluster.
 file(GLOB lessons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/lessons/*.yaml)

@@ -60,7 +60,8 @@ void LessonDriver::proceed() {
         m_lessons.question()->choose(0);
         m_lessons.reveal();
     } else if (m_lessons.state() == LessonPlayer::Task) {
-        m_lessons.showSolution();
+        m_lessons.next();
+        if (m_lessons.confirmingSkip()) m_lessons.showSolution();
     } else if (m_lessons.state() == LessonPlayer::Running) {
         m_lessons.next();                                // skips the time for reading an announcement
         if (m_lessons.nextQueued()) m_lessons.goBack();  // but not the caption that follows

@@ -36,8 +36,7 @@ private slots:
         const Targets absent{{observe::TargetKind::node, "n9"},
                              {observe::TargetKind::client, "", "Zoe"},
                              {observe::TargetKind::message, leader, "snapshot"},
-                             {observe::TargetKind::entry, "", "pu"},
-                             {"from a later version"}};
+                             {observe::TargetKind::entry, "", "pu"}};
         for (const char* view : {"ring", "logs"}) {
             const QImage plain = draw(view, {}).image();
             for (const observe::Target& target : present) {
@@ -99,7 +98,8 @@ private slots:
         };
         for (const char* view : {"ring", "logs", "store"}) {
             const test::DrawnView subject = draw(view, {user, {observe::TargetKind::node, "n2"}});
-            QVERIFY2(pixelsOf(subject, "User ada") > 1.3 * pixelsOf(draw(view, {{observe::TargetKind::node, "n2"}, user}), "User ada"),
+            QVERIFY2(pixelsOf(subject, "User ada") >
+                         1.3 * pixelsOf(draw(view, {{observe::TargetKind::node, "n2"}, user}), "User ada"),
                      view);
             QVERIFY2(pixelsOf(subject, "User ada") > pixelsOf(subject, "n2"), view);
             QCOMPARE(subject.output().missingTargets, Targets());
@@ -113,7 +113,8 @@ private slots:
         });
         QVERIFY(stale != partitioned.state->nodes.end());
         const observe::LogView& log = stale->second.log;
-        const Targets lost{{observe::TargetKind::entry, stale->second.name, summaryOf(*log.find(log.lastIndex)->operation)}};
+        const Targets lost{
+            {observe::TargetKind::entry, stale->second.name, summaryOf(*log.find(log.lastIndex)->operation)}};
         const auto describedAt = [&](double seconds) {
             gui::ViewInput input = m_scene.inputAt(seconds, test::kProjectorStage);
             input.options.targets = lost;
@@ -179,7 +180,8 @@ private slots:
         };
         const observe::ClusterState state = *m_scene.inputAt(5, test::kProjectorStage).state;
         const std::string leader = state.nameOf(state.leader), term = std::to_string(state.term);
-        QVERIFY(described(5, {observe::TargetKind::tally}).startsWith(QString::fromStdString(leader + " won term " + term)));
+        QVERIFY(described(5, {observe::TargetKind::tally})
+                    .startsWith(QString::fromStdString(leader + " won term " + term)));
         QCOMPARE(described(5, {observe::TargetKind::terms}),
                  QString::fromStdString("Current terms term " + term + ": n1, n2, n3, n4, n5"));
         QCOMPARE(described(5, {observe::TargetKind::match}).count(": "), 4);

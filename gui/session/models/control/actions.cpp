@@ -95,7 +95,7 @@ void Actions::setCluster(const QString& name, std::shared_ptr<control::Cluster> 
     emit copyChanged();
 }
 
-void Actions::act(control::Action action, Done done) {
+void Actions::act(const control::Action& action, Done done) {
     const QString command = m_player.past() ? lineOf(action) : QString();
     const bool mayRewind = !isEditInKeys(action);
     // A double click must not repeat the action that the cluster is being rewound for.
@@ -105,19 +105,20 @@ void Actions::act(control::Action action, Done done) {
         if (isRewinding && !line.isEmpty() && m_rewoundFor == line) return;
         if (rewindsFirst()) m_rewoundFor = line;
     }
-    whenAllowed(command, mayRewind,
-                [this, action = std::move(action), done = std::move(done)] { start(action, done); });
+    whenAllowed(
+        command, mayRewind, [this, action, done = std::move(done)] { start(action, done); }, &action);
 }
 
 bool Actions::rewindsFirst() const { return m_rewinder && (m_rewinder->busy() || m_rewinder->continuesFromHere()); }
 
-void Actions::whenAllowed(const QString& command, bool mayRewind, std::function<void()> perform) {
+void Actions::whenAllowed(const QString& command, bool mayRewind, std::function<void()> perform,
+                          const control::Action* action) {
     if (!m_cluster) {
         emit toast(tr("This is a recording, so there is no cluster to control."), {}, true);
         return;
     }
     for (const auto& [owner, objects] : m_objections) {
-        const QString objection = objects ? objects() : QString();
+        const QString objection = objects ? objects(action) : QString();
         if (objection.isEmpty()) continue;
         emit toast(objection, {}, true);
         return;
@@ -293,7 +294,8 @@ void Actions::hold(const QString& from, const QString& to) {
 void Actions::healAll() { act(control::HealAll{}); }
 
 void Actions::healEverything(bool startsNodes) {
-    whenAllowed(lineOf(control::HealAll{}), true, [this, startsNodes] {
+    const control::Action heal = control::HealAll{};
+    const auto perform = [this, startsNodes] {
         const control::ClusterStatus status = m_cluster->status();
         std::vector<control::Action> actions{control::HealAll{}};
         for (const control::NodeStatus& node : status.nodes)
@@ -303,7 +305,8 @@ void Actions::healEverything(bool startsNodes) {
         };
         if (startsNodes && std::ranges::any_of(status.nodes, isDown)) actions.emplace_back(control::StartAll{});
         startInOrder(std::move(actions));
-    });
+    };
+    whenAllowed(lineOf(heal), true, perform, &heal);
 }
 
 void Actions::startInOrder(std::vector<control::Action> actions) {
@@ -322,14 +325,15 @@ void Actions::partition(const QVariantList& groups) {
         for (const QString& name : group.toStringList()) named.push_back(name.toStdString());
         if (!named.empty()) action.groups.push_back(std::move(named));
     }
-    act(std::move(action));
+    act(action);
 }
 
 control::Action Actions::isolation(const QString& name) { return control::CutLink{name.toStdString(), "*", true}; }
 
 void Actions::reconnect(const QString& name) {
     const control::HealLink allLinks{name.toStdString(), "*", true};
-    whenAllowed(lineOf(allLinks), true, [this, allLinks] {
+    const control::Action heal = allLinks;
+    const auto perform = [this, allLinks] {
         const control::ClusterStatus status = m_cluster->status();
         std::vector<control::Action> heals;
         bool wasIsolated = false;
@@ -341,7 +345,8 @@ void Actions::reconnect(const QString& name) {
         }
         if (!wasIsolated || heals.empty() || heals.size() + 1 == status.nodes.size()) return start(allLinks, {});
         startInOrder(std::move(heals));
-    });
+    };
+    whenAllowed(lineOf(heal), true, perform, &heal);
 }
 
 void Actions::staggerTimers(bool stagger) { act(control::staggerTimers(stagger)); }

@@ -55,10 +55,9 @@ public:
     bool busy() const { return m_running > 0; }
 
     // Says why nothing may be done now: a lesson has an open question, say. An empty text: nothing speaks against it.
-    // Each `owner` has one; null takes it back.
-    void setObjection(const QObject* owner, std::function<QString()> objection) {
-        m_objections[owner] = std::move(objection);
-    }
+    // Each `owner` has one; null takes it back. Its argument is null for a client's request.
+    using Objection = std::function<QString(const control::Action*)>;
+    void setObjection(const QObject* owner, Objection objection) { m_objections[owner] = std::move(objection); }
     struct Rewinder {  // see RewindControl
         std::function<bool()> busy, runsSoon, continuesFromHere;
         std::function<void(std::function<void()> perform)> continueFromHere;
@@ -67,15 +66,16 @@ public:
     bool rewindsFirst() const;  // an action on the stage would not apply to the present
     // Calls `perform` unless something objects. While the past is shown, the cluster is first rewound if `mayRewind`
     // and the moment allow it. Otherwise, the user is asked about `command`.
-    void whenAllowed(const QString& command, bool mayRewind, std::function<void()> perform);
+    void whenAllowed(const QString& command, bool mayRewind, std::function<void()> perform,
+                     const control::Action* action = nullptr);
     // Applies the action on a worker thread. A toast shows its command line, or the error. If a rewind takes away an
     // action that was waiting for the clock, there is no toast, and finished() is not emitted.
-    void act(control::Action action) { act(std::move(action), {}); }
+    void act(const control::Action& action) { act(action, {}); }
     using Outcome = base::Result<control::ActionOutcome>;
     // `done` gets what came of it, on the GUI thread, before the toast. It may be null, and is not called for what was
     // never begun.
     using Done = std::function<void(const Outcome& outcome)>;
-    void act(control::Action action, Done done);
+    void act(const control::Action& action, Done done);
     QString commandOf(const control::Action& action) const { return lineOf(action); }
     // What is done to one node. In QML: session.actions.node(Actions.Kill, "n2").
     enum NodeAct {
@@ -171,8 +171,8 @@ private:
     QString m_rewoundFor;  // the command of the latest action that waited for a rewind
     QString m_copy;
     bool m_both = false;
-    std::function<void()> m_pending;                                  // until confirmPast()
-    std::map<const QObject*, std::function<QString()>> m_objections;  // each may be null
+    std::function<void()> m_pending;                   // until confirmPast()
+    std::map<const QObject*, Objection> m_objections;  // each may be null
     QThreadPool m_workers;
     int m_running = 0;
 };

@@ -86,7 +86,7 @@ ColumnLayout {
             isData: true
             fixed: true
             color: root.browser.oldest > 1 ? Theme.color.warning : Theme.color.dim
-            font.pixelSize: Theme.smallSize - 1
+            font.pixelSize: Theme.smallSize
         }
         TextLabel {
             anchors.left: oldest.right
@@ -95,7 +95,7 @@ ColumnLayout {
             horizontalAlignment: Text.AlignHCenter
             text: root.browser.asOf > 0 ? qsTr("◆ changed  ? unknown") : ""
             color: Theme.color.warning
-            font.pixelSize: Theme.smallSize - 1
+            font.pixelSize: Theme.smallSize
         }
         TextLabel {
             id: newest
@@ -104,7 +104,7 @@ ColumnLayout {
             isData: true
             fixed: true
             quiet: true
-            font.pixelSize: Theme.smallSize - 1
+            font.pixelSize: Theme.smallSize
         }
     }
 }

@@ -157,7 +157,7 @@ Rectangle {
         visible: root.row.origin !== VersionList.Database
         text: ["", qsTr("WAL only"), qsTr("WAL, beyond commit"), qsTr("From the WAL"), qsTr("Backup")][root.row.origin]
         color: root.row.origin >= VersionList.WalCompacted ? Theme.color.vote : Theme.color.warning
-        font.pixelSize: Theme.smallSize - 1
+        font.pixelSize: Theme.smallSize
         font.weight: Font.DemiBold
 
         HoverHandler {

@@ -37,7 +37,7 @@ Item {
 
             TextLabel {
                 text: root.row.generation > 0 ? qsTr("Generation %1").arg(root.row.generation) : qsTr("Generation")
-                font.pixelSize: Theme.smallSize - 1
+                font.pixelSize: Theme.smallSize
                 font.weight: Font.DemiBold
             }
             TextLabel {
@@ -46,7 +46,7 @@ Item {
                     : root.row.created === 0 ? qsTr("deleted at revision %1").arg(root.deleted)
                     : qsTr("created at %1, deleted at %2").arg(root.created).arg(root.deleted)
                 quiet: true
-                font.pixelSize: Theme.smallSize - 1
+                font.pixelSize: Theme.smallSize
             }
         }
     }
@@ -59,7 +59,7 @@ Item {
         TextLabel {
             text: qsTr("Compacted at %1").arg(String(root.row.revision))
             color: Theme.color.warning
-            font.pixelSize: Theme.smallSize - 1
+            font.pixelSize: Theme.smallSize
             font.weight: Font.DemiBold
         }
         Rule {}

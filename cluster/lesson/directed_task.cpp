@@ -1,0 +1,73 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+#include "cluster/lesson/directed_task.h"
+
+#include "cluster/lesson/action_kinds.h"
+
+#include <algorithm>
+
+namespace raftarium::lesson {
+namespace directed_task {
+namespace {
+
+bool cuts(const Command& command, const std::string& from, const std::string& to) {
+    if (const auto* partition = command.action<control::Partition>()) {
+        const auto groupOf = [partition](const std::string& name) {
+            return std::ranges::find_if(partition->groups,
+                                        [&name](const auto& group) { return std::ranges::count(group, name) > 0; });
+        };
+        return groupOf(from) != groupOf(to);
+    }
+    const auto* cut = command.action<control::CutLink>();
+    const auto covers = [cut](const std::string& a, const std::string& b) {
+        return (cut->from == a || cut->from == "*") && (cut->to == b || cut->to == "*");
+    };
+    return cut != nullptr && cut->cut && (covers(from, to) || (cut->bothWays && covers(to, from)));
+}
+
+bool cutsNoOtherLink(const Command& taken, const Command& wanted, const observe::ClusterState& state) {
+    for (const auto& from : state.nodes)
+        for (const auto& to : state.nodes)
+            if (from.first != to.first && cuts(taken, from.second.name, to.second.name) &&
+                !cuts(wanted, from.second.name, to.second.name))
+                return false;
+    return true;
+}
+
+bool sendsRequest(const Command& command) {
+    return command.request() != nullptr || isActionOf<control::Put, control::DeleteKey>(command);
+}
+
+}  // namespace
+}  // namespace directed_task
+
+bool contributesTo(const Command& command, const control::Action* action, const observe::ClusterState& state) {
+    using namespace control;
+    if (action == nullptr) return directed_task::sendsRequest(command);
+    const Command taken(*action);
+    if (directed_task::sendsRequest(taken)) return directed_task::sendsRequest(command);
+    if (isActionOf<Partition, CutLink>(taken)) return directed_task::cutsNoOtherLink(taken, command, state);
+    if (isActionOf<HealAll, HealLink>(taken)) return isActionOf<HealAll, HealLink>(command);
+    if (const auto* message = taken.action<ResolveHeld>()) {
+        const auto* link = command.action<HoldLink>();
+        return link != nullptr && !link->hold && link->from == message->message.node &&
+               message->action == HeldAction::deliver;
+    }
+    if (isActionOf<StartNode>(taken) && isActionOf<StartAll>(command)) return true;
+    const auto* const wanted = std::get_if<Action>(&command.body);
+    const bool startElections = isActionOf<TimeOut, Campaign>(taken) && isActionOf<TimeOut, Campaign>(command);
+    return wanted != nullptr && (wanted->index() == action->index() || startElections) &&
+           taken.nodeNames() == command.nodeNames();
+}
+
+bool isDoneAlready(const Command& command, const observe::ClusterState& state) {
+    if (!isActionOf<control::KillNode, control::StartNode>(command)) return false;
+    return std::ranges::any_of(state.nodes, [&command](const auto& node) {
+        const bool isDown = node.second.process == observe::ProcessState::stopped;
+        return !node.second.left && command.nodeNames() == std::vector{node.second.name} &&
+               isDown == isActionOf<control::KillNode>(command);
+    });
+}
+
+}  // namespace raftarium::lesson

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// A directed task accepts only the actions that lead to the same state as its solution, because the following steps
+// rely on that state. The window offers several ways to do one thing, such as isolating a node.
+#pragma once
+
+#include "cluster/lesson/command.h"
+
+namespace raftarium::lesson {
+
+// Returns true if `action` does what `command` does, or a part of it. `action` is null for a client's request.
+bool contributesTo(const Command& command, const control::Action* action, const observe::ClusterState& state);
+// Returns true if the command would stop or start a node that the student has already stopped or started.
+bool isDoneAlready(const Command& command, const observe::ClusterState& state);
+
+}  // namespace raftarium::lesson
