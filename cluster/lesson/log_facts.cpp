@@ -99,6 +99,12 @@ constexpr std::array kLogFacts{
              return number(progress == nullptr ? std::uint64_t{0} : progress->match);
          },
          ofLeader({Facet::role, Facet::progress})},
+    Fact{"next_index", 1, 1, "next_index(NODE)", "the index of the next entry that the leader will send to the node",
+         [](S s, A a) {
+             const observe::Progress* progress = progressOf(s, a[0]);
+             return number(progress == nullptr ? std::uint64_t{0} : progress->next);
+         },
+         ofLeader({Facet::role, Facet::progress})},
 };
 
 }  // namespace

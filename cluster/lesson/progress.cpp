@@ -17,6 +17,15 @@ namespace {
 
 std::string fingerprintOf(const std::string& text) { return absl::StrFormat("%06x", base::crc32c(0, text) >> 8U); }
 
+// Returns the fingerprints of the question with its first choice, with its first two choices, and so on.
+std::vector<std::string> fingerprintsAsChoicesWereAdded(const Step& step) {
+    std::vector<std::string> choices(step.choices.size());
+    for (const Choice& choice : step.choices) choices[choice.id] = choice.text.en;
+    std::string text = step.ask.en;
+    for (std::string& choice : choices) choice = fingerprintOf(text += "\n" + choice);
+    return choices;
+}
+
 std::vector<const Step*> questionsOf(const Lesson& lesson) {
     std::vector<const Step*> questions;
     for (const Step& step : lesson.steps)
@@ -82,7 +91,9 @@ void addProgress(const Lesson& lesson, const Progress& progress, Position& posit
     const std::vector<const Step*> questions = questionsOf(lesson);
     auto unused = questions.begin();  // a lesson may ask one question twice
     for (const Progress::Mark& mark : progress.marks) {
-        const auto isAsked = [&mark](const Step* step) { return questionFingerprint(*step) == mark.question; };
+        const auto isAsked = [&mark](const Step* step) {
+            return std::ranges::count(fingerprintsAsChoicesWereAdded(*step), mark.question) > 0;
+        };
         auto found = std::find_if(unused, questions.end(), isAsked);
         if (found == questions.end()) found = std::ranges::find_if(questions, isAsked);
         if (found == questions.end()) continue;
@@ -101,11 +112,7 @@ std::string stepFingerprint(const Step& step) {
 }
 
 std::string questionFingerprint(const Step& step) {
-    std::vector<std::string> choices(step.choices.size());
-    for (const Choice& choice : step.choices) choices[choice.id] = choice.text.en;
-    std::string text = step.ask.en;
-    for (const std::string& choice : choices) text += "\n" + choice;
-    return saved_progress::fingerprintOf(text);
+    return step.choices.empty() ? std::string() : saved_progress::fingerprintsAsChoicesWereAdded(step).back();
 }
 
 Progress progressAt(const Lesson& lesson, const Position& position) {

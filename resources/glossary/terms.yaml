@@ -567,7 +567,7 @@
   says:
     en: "An in-memory B-tree that maps each key to its revisions (treeIndex in etcd). A node rebuilds it from the database file at startup."
     zh_CN: "内存中的一棵 B 树，记录每个键有哪些修订版本（etcd 中叫 treeIndex）。节点启动时根据数据库文件重建它。"
-  see: [key, revision, generation]
+  see: [key, revision, generation, bbolt]
   lesson: find-a-key
 - id: compaction
   name: {en: "compaction", zh_CN: "压缩"}
@@ -663,7 +663,7 @@
   says:
     en: "A client’s subscription to a key or a range of keys. The client is notified of every change, in order and with no gaps. A watcher can start from any past revision that hasn’t been compacted."
     zh_CN: "客户端在节点上登记的监听（watcher）：某个键或某个范围一有变更，就按顺序通知客户端，一个不漏。它也可以从过去开始，只要那时的内容还没有被压缩。"
-  see: [event, range-watcher, watcher-synced, revision]
+  see: [event, range-watcher, watcher-synced, interval-tree]
   lesson: watch
 - id: range-watcher
   name: {en: "range watcher", zh_CN: "范围 watcher"}

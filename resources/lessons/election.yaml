@@ -5,7 +5,8 @@ about:
   en: "Learn why a follower starts an election, who wins it, and why the timeouts are random."
   zh_CN: "跟随者为什么请求投票？谁能得到选票？计时器为什么是随机的？"
 minutes: 8
-cluster: {nodes: 3}
+# With CheckQuorum, a follower whose timer is frozen would ignore candidates.
+cluster: {nodes: 3, check-quorum: off}
 engine: raftarium  # the captions describe the election timers
 rewindable: true
 steps:
@@ -15,6 +16,7 @@ steps:
       zh_CN: "跟随者外面的圆环就是它的选举超时，会一点点走空；{leader} 每来一次心跳，圆环就重新填满。"
     term: {en: "election timeout", zh_CN: "选举超时"}
     point: ["timers", "at {leader} message heartbeat"]
+  - do: ["hold '*' timers"]
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", old: "term"}
     ask: {en: "{boss} is about to freeze. What will {a} and {b} do?", zh_CN: "{boss} 马上会停住不动。{a} 和 {b} 会做什么？"}
     choices:
@@ -27,7 +29,7 @@ steps:
     next: {en: "Freeze {boss}", zh_CN: "冻结 {boss}"}
     solution: ["pause {boss}"]
     done: "process(boss) == 'paused'"
-    do: ["hold {b} timers", "hold {a} {b}", {until: "role(a) == 'pre-candidate'"}, "hold '*' timers"]
+    do: ["hold {a} {b}", "hold {a} timers --off", {until: "role(a) == 'pre-candidate'"}, "hold '*' timers"]
     wait: "role(a) == 'pre-candidate' and term(a) == old"
     hold: timers
     say:
@@ -115,7 +117,7 @@ review:
       - {en: "Once for each candidate", zh_CN: "给每个候选人各投一次"}
       - {en: "Once after each restart", zh_CN: "每次重启之后可以投一次", position: 1}
     say: {en: "Only once, so a term never has two leaders. The vote is saved to disk, so the node remembers it after a restart.", zh_CN: "一次。所以一个任期不会有两个领导者。选票记在磁盘上，重启也不会忘。"}
-    replay: 3
+    replay: 4
   - ask: {en: "By default, etcd’s election timeout is 1 to 2 s. What if messages are sometimes delayed by 3 s?", zh_CN: "etcd 默认的选举超时是 1 到 2 秒。如果消息有时延迟 3 秒呢？"}
     choices:
       - {en: "A leader can be replaced although it is healthy.", zh_CN: "正常的领导者也会被换掉。", right: true}

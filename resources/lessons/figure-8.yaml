@@ -63,7 +63,8 @@ steps:
     header: [term]
     show: {picture: "logs", entry: "place"}
     point: ["at {d} entry noop", "at {d} votes"]
-  # {d} has already used the next term, so this takes two or three attempts.
+  # {d} has already used the next term, so this takes two or three attempts. Only one direction of the link to {b} is
+  # open at a time, so that {boss} crashes before it can send the rest of its log.
   - ask: {en: "{boss} is reelected and copies x = old to {b}, its third disk. Which is the last entry that {boss} considers committed?", zh_CN: "{boss} 重新当选，把 x = old 复制给 {b}，五块磁盘里已有三块存下了它。{boss} 认定已提交的最后一个条目是哪个？"}
     pick: entry
     choices:
@@ -78,16 +79,29 @@ steps:
     done: "process(boss) == 'running'"
     do:
       - "heal {boss} {b}"
-      - "delay {boss} {b} 4s"
+      - "hold {b} {boss}"
       - "resume {a}"
       - "resume {b}"
-      - {until: "process(boss) == 'running'"}
+      - {until: "running == 3"}
       - "campaign {boss}"
       - "campaign {boss}"
       - "campaign {boss}"
-      - {until: "entry(b, 'put x = old') > 0"}
+      - {until: "vote(b) == boss and term(b) == term(boss)"}
       - "hold {boss} {b}"
-      - {until: "role(boss) == 'leader' and match(b) >= entry(boss, 'put x = old')"}
+      - "hold {b} {boss} --off"
+      - {until: "role(boss) == 'leader'"}
+      - "hold {b} {boss}"
+      - "hold {boss} {b} --off"
+      - {until: "leader(b) == boss"}
+      - "hold {boss} {b}"
+      - "hold {b} {boss} --off"
+      - {until: "next_index(b) == place"}
+      - "hold {b} {boss}"
+      - "hold {boss} {b} --off"
+      - {until: "entry(b, 'put x = old') > 0"}
+      - "cut {boss} {b} --one-way"
+      - "hold {b} {boss} --off"
+      - {until: "match(b) >= place"}
       - "kill {boss}"
       - "pause {a}"
       - "pause {b}"

@@ -24,7 +24,7 @@ steps:
     header: [commit]
     show: {picture: "logs", entry: "entry(boss, 'put x = 5')"}
     point: ["entry put x = 5"]
-  # {b}’s responses are delayed, so that there is time to hold {a}’s first append.
+  # The election advances one message at a time, so that {a}’s first append is still waiting afterward.
   - ask: {en: "{boss} crashes. {a} and {b} can still reach each other. Who becomes the next leader?", zh_CN: "{boss} 宕机了。{a} 和 {b} 可以互相联系。接下来谁当领导者？"}
     pick: node
     choices:
@@ -38,16 +38,22 @@ steps:
     solution: ["kill {boss}"]
     done: "process(boss) == 'stopped'"
     do:
-      - "delay {b} {a} 3s"
+      - "hold {a} {b}"
       - "timeout {b}"
       - {until: "role(b) == 'pre-candidate'"}
       - "timeout {a}"
+      - {until: "role(a) == 'pre-candidate'"}
+      - "deliver all"
+      - {until: "role(a) == 'candidate'"}
+      - "hold {b} {a}"
+      - "hold {a} {b} --off"
       - {until: "vote(b) == a"}
       - "hold {a} {b}"
+      - "hold {b} {a} --off"
       - {until: "leader == a"}
-      - "heal {b} {a} --one-way"
       - "hold {b} {a}"
     wait: "process(boss) == 'stopped' and leader != '' and entry(leader, 'put x = 5') > 0"
+    hold: timers
     say:
       en: "{b} timed out first, but {leader} wins, because it has x = 5. A node only votes for a candidate whose log is at least as up to date as its own."
       zh_CN: "{b} 先超时，当选的却是 {leader}，因为它有 x = 5：候选人的日志至少要和自己的一样新，节点才投票给它。"
