@@ -5,6 +5,8 @@
 
 #include "cluster/lesson/action_kinds.h"
 
+#include <absl/strings/str_split.h>
+
 #include <algorithm>
 
 namespace raftarium::lesson {
@@ -35,6 +37,24 @@ bool cutsNoOtherLink(const Command& taken, const Command& wanted, const observe:
     return true;
 }
 
+// The flags follow the other words, each joined to its value, because a flag can stand anywhere.
+std::vector<std::string> comparableWords(const std::string& line) {
+    const std::vector<std::string> all = absl::StrSplit(line, absl::ByAnyChar(" \t='\""), absl::SkipEmpty());
+    std::vector<std::string> words, flags;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        const std::string word = all[i] == "--write-out" ? "-w" : all[i];
+        if ((word == "-w" || word == "--rev") && i + 1 < all.size())
+            flags.push_back(word + all[++i]);
+        else if (word.starts_with('-'))
+            flags.push_back(word);
+        else if (i > 0 || (word != "etcdctl" && word != "raftariumctl"))
+            words.push_back(word);
+    }
+    std::ranges::sort(flags);
+    words.insert(words.end(), flags.begin(), flags.end());
+    return words;
+}
+
 bool sendsRequest(const Command& command) {
     return command.request() != nullptr || isActionOf<control::Put, control::DeleteKey>(command);
 }
@@ -54,11 +74,17 @@ bool contributesTo(const Command& command, const control::Action* action, const 
         return link != nullptr && !link->hold && link->from == message->message.node &&
                message->action == HeldAction::deliver;
     }
+    if (const auto* added = taken.action<AddNode>())
+        return command.action<AddNode>() != nullptr && *command.action<AddNode>() == *added;
     if (isActionOf<StartNode>(taken) && isActionOf<StartAll>(command)) return true;
     const auto* const wanted = std::get_if<Action>(&command.body);
     const bool startElections = isActionOf<TimeOut, Campaign>(taken) && isActionOf<TimeOut, Campaign>(command);
     return wanted != nullptr && (wanted->index() == action->index() || startElections) &&
            taken.nodeNames() == command.nodeNames();
+}
+
+bool isSameCommandLine(const std::string& a, const std::string& b) {
+    return directed_task::comparableWords(a) == directed_task::comparableWords(b);
 }
 
 bool isDoneAlready(const Command& command, const observe::ClusterState& state) {

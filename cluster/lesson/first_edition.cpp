@@ -14,7 +14,7 @@ constexpr auto kFirstEdition = std::to_array<EarlierLesson>({
      "- 6205d5 23bbf2 eb15cd fd710e?f9a4e1 28c105 bfc3ad 847de9?fba48d a3e8a5?61cfe5 0140f4?cd32d6 "
      "f49ab7?82b978"},
     {"compaction", "", "", "compaction",
-     "- 7a359e 0664d8 645dba 73555e 5e1b77 537c6d?4dd711 92d1b1?ceeff4 - db67ff ccd52b?b17588 1d3b1f?5582d6 "
+     "- 7a359e 0664d8 645dba d0d7e3 5e1b77 537c6d?4dd711 92d1b1?ceeff4 - db67ff ccd52b?b17588 1d3b1f?5582d6 "
      "16d94c?58fe2b"},
     {"damaged-copy", "", "", "damaged-copy",
      "- 7e2022 1180b4 344378?ae71e4 1322af 7c4d0c?3260c1 c38c20 c38c20 4b340a?94e597 f10eee?95c3c4 "
@@ -29,14 +29,14 @@ constexpr auto kFirstEdition = std::to_array<EarlierLesson>({
     {"figure-8-broken", "", "", "figure-8-broken",
      "74584c eca96e 6f6be9 28653e?a2e748 711f02 3948ac?09bcbe a291dd?b373a4 26ded3?387775 09dfc0?109840"},
     {"find-a-key", "", "", "find-a-key",
-     "- 9d880b 146585 39af5c?194c23 639ac5?34b519 7dbf8b 7c7615 6c429d?e5734b 532b77?9824b9 080cc5?3e44b6"},
+     "- 9d880b 146585 39af5c?194c23 639ac5?34b519 d5e3fc 7c7615 6c429d?e5734b 532b77?9824b9 080cc5?3e44b6"},
     {"follower-returns", "", "", "follower-returns",
      "- 703049 34a207?f1e5fa 22e06e?f7ec06 45c305 - 64bc1a?e97e1d 96fe52?1db3e1 4a6c56?949cb9"},
     {"guarantees", "", "", "guarantees",
-     "2a2cc2 968462?9d8ebd - 217b8a?034364 b14fc0 318f27?5c0584 86d4f0 3cf529 bf351c?f2a489 86882f?8e3b31 "
+     "2a2cc2 b4341d?9d8ebd - 217b8a?034364 b14fc0 318f27?5c0584 86d4f0 3cf529 bf351c?f2a489 86882f?8e3b31 "
      "d15df4?3d28b8"},
     {"https", "", "", "https",
-     "- 3809f4 c12c39 e8e88d?9f8594 bfa75d?b5c15d 50308a 34428c?99f2c0 f8efa3?7cd8bf 5a785e?5a53eb"},
+     "- 6af28a c12c39 e8e88d?9f8594 3892e7?b5c15d 50308a 34428c?99f2c0 f8efa3?7cd8bf 5a785e?5a53eb"},
     {"last-survivor", "6.6", "", "disaster",
      "- b3c552 b3c552 9a18d9?19bec8 ef8ebf?7c459d 869115 32329f?301415 9c4a6b?31418c fc1b06?8045fc"},
     {"leader-dies", "", "", "leader-dies",
@@ -72,14 +72,14 @@ constexpr auto kFirstEdition = std::to_array<EarlierLesson>({
      "- fad9b6 fad9b6 80c63a?1d2485 ca3a2b?076277 c265ba?2f4e66 c265ba 129eb9?509122 129eb9?c2dd0e "
      "20ce47?fb4c0a"},
     {"replication", "", "", "replication",
-     "c76e49 e1e2f8 567831 4d779d?bbe03d de6d6a 47f3c8?dc7199 22d86a 7fddb8?f9fc68 5102b9?792f58 36ad01?87008c"},
+     "c76e49 e1e2f8 66d09a b217e6?bbe03d de6d6a 47f3c8?dc7199 22d86a 7fddb8?f9fc68 5102b9?792f58 36ad01?87008c"},
     {"revisions", "", "", "revisions",
      "- dc83cf 9e4b73?0a1e4c 9663c3?9e862e 7fcb1f?d0e7b8 1c220c 9a7923 b6feb1?e63ee1 f92bc1?ab5367 "
      "e81761?635f8d"},
     {"slow-disk", "", "", "slow-disk",
      "0aa85f 6a2cae?7207a1 cbdc74?c154ba - 036372 6a00a8 be2240?2c0fec ca9247?69aa55 eae7a7?a04e78"},
     {"snapshot", "", "", "snapshot",
-     "- 9b2f2d 581c76 d147c1?87998d 1913b0 6a15c2 ca4f93?5708d0 123005 4bae6d 55fa64 2301ba?33d16e "
+     "- 9b2f2d 581c76 d147c1?87998d 1913b0 5e079b ca4f93?5708d0 123005 4bae6d 55fa64 2301ba?33d16e "
      "b026e1?d7e512 36ab04?9b2fb1"},
     {"split-vote", "", "", "split-vote",
      "69c03d 35263f - d58378 a6dca8?2a4331 b61b6b?9706ff f663c8 - 97272d?d84879 4a7d74?dfba7e ab8a5d?a4597e"},

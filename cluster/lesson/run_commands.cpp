@@ -29,6 +29,7 @@ std::optional<Command> Run::takeCommand() {
 
 bool Run::allows(const control::Action* action) const {
     if (m_phase != Phase::task || !current().isDirected()) return true;
+    if (current().typed) return false;
     return std::ranges::any_of(current().solution, [&](const Command& command) {
         std::vector<Value> values;
         for (const Placeholder& one : command.placeholders) values.push_back(one.expression.of(m_state, m_names));

@@ -247,8 +247,15 @@
   says:
     en: "The entry that a new leader appends at the start of its term, shown as noop in the log. Once it is committed, so are all the entries before it."
     zh_CN: "新领导者的任期从一个空条目开始，日志里显示为 noop。它一提交，前面的所有条目也就提交了。"
-  see: [entry, commit, leader]
+  see: [entry, commit, leader, publish-entry]
   lesson: figure-8
+- id: publish-entry
+  name: {en: "publish entry", zh_CN: "publish 条目"}
+  says:
+    en: "An entry that an etcd member proposes each time it starts, to tell the others its name and client URLs. It changes no key."
+    zh_CN: "etcd 成员每次启动都会提议的一个条目，用来把自己的名称和客户端地址告诉其他成员。它不改变任何键。"
+  see: [entry, empty-entry]
+  lesson: by-hand
 - id: log-index
   name: {en: "index", zh_CN: "索引"}
   also: ["indexes"]
@@ -317,12 +324,12 @@
   lesson: follower-returns
 - id: probe
   name: {en: "probe", zh_CN: "探测"}
-  also: ["probed"]
+  also: ["probed", "probing"]
   says:
     en: "When probing, the leader sends one message at a time to find the last index at which a follower’s log matches its own. It then sends all the missing entries from there."
     zh_CN: "领导者一次发一条消息，找出跟随者的日志到哪里为止与自己一致，再从那里起补发缺少的条目。"
   see: [match, next, append]
-  lesson: follower-returns
+  lesson: leader-dies
 - id: conflict
   name: {en: "conflict", zh_CN: "冲突"}
   also: ["in conflict", "conflicting", "conflicts"]

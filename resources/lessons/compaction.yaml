@@ -18,8 +18,8 @@ steps:
     show: {layers: ["chart", "backend"], accent: "backend"}
     point: ["layer backend"]
   - task:
-      en: "Discard the history before revision 5. Type in the Console: etcdctl compaction 5"
-      zh_CN: "清除修订版本 5 之前的历史。在控制台输入：etcdctl compaction 5"
+      en: "Discard the history before revision 5. Type in the Console:\netcdctl compaction 5"
+      zh_CN: "清除修订版本 5 之前的历史。在控制台输入：\netcdctl compaction 5"
     type: "etcdctl compaction 5"
     solution: ["at n1 compact 5"]
     done: "compacted(n1) == 5"
@@ -32,8 +32,8 @@ steps:
     show: {layers: ["chart", "compaction", "backend"], accent: "compaction"}
     point: ["layer compaction", "layer backend"]
   - task:
-      en: "x = a is still on disk. Can you read it? Type in the Console: etcdctl get x --rev=2"
-      zh_CN: "x = a 还在磁盘上。还能读到它吗？在控制台输入：etcdctl get x --rev=2"
+      en: "x = a is still on disk. Can you read it? Type in the Console:\netcdctl get x --rev=2"
+      zh_CN: "x = a 还在磁盘上。还能读到它吗？在控制台输入：\netcdctl get x --rev=2"
     type: "etcdctl get x --rev=2"
     solution: [{refused: "at n1 get x --revision 2 as never"}]
     done: "read_revision(n1, 'x') == 2"
@@ -52,8 +52,8 @@ steps:
     do: ["unstall n1"]
     wait: "purged(n1) == 5"
     say:
-      en: "The compaction removed x = a and y = 1. It kept x = b, because a read at revision 5 still needs that value."
-      zh_CN: "压缩清除了 x = a 和 y = 1。x = b 得以保留，因为在修订版本 5 读取时还要用到它。"
+      en: "x = a and y = 1 are gone. x = b and y = 2 stay, because a read at revision 5 needs them, and x = c is newer."
+      zh_CN: "x = a 和 y = 1 被清除了。在修订版本 5 读取还要用到 x = b 和 y = 2，x = c 又在它之后，所以它们都留下了。"
     show: {layers: ["chart", "compaction"], accent: "compaction"}
     point: ["key x = b", "layer compaction"]
   - first: {en: "Now a client writes 200 large keys, three times each.", zh_CN: "现在，一个客户端写入 200 个很大的键，每个写三次。"}
@@ -91,8 +91,8 @@ steps:
     point: ["layer size", "client Alice"]
   - remember: {mark: "revision"}
     task:
-      en: "Make the file less than half as large, without deleting any key. The “Storage” tab has what you need."
-      zh_CN: "不删除任何键，让文件缩小到一半以下。需要的操作都在“空间”标签页里。"
+      en: "Shrink the file as far as it will go, without deleting any key. The “Storage” tab has what you need."
+      zh_CN: "不删除任何键，把文件缩到最小。需要的操作都在“空间”标签页里。"
     hints:
       - {en: "Only a defragmentation after the compaction shrinks the file. Click n1 under “Defragment one node at a time”.", zh_CN: "压缩之后再整理碎片，文件才会缩小。请点击“逐个节点整理碎片”下面的 n1。", when: "purged(n1) >= mark"}
       - {en: "Start with “Compact…”, which removes the old versions.", zh_CN: "先选择“压缩…”，清除旧版本。"}

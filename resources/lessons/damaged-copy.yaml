@@ -65,8 +65,8 @@ steps:
       en: "Repair the cluster: it should accept writes again, and {bad} should have the right price."
       zh_CN: "修复集群：让它重新接受写入，并且让 {bad} 的价格恢复正确。"
     hints:
-      - {when: "member_id(bad) != before and alarms > 0", en: "{bad} is whole again, but the alarm stays until someone clears it. In the “Storage” tab, click “Disarm”.", zh_CN: "{bad} 已经修好，但告警要有人解除才会消失。请在“空间”标签页里点击“解除”。"}
-      - {en: "Disarming isn’t enough, because the next check finds the same damage.", zh_CN: "光解除告警不够，下一次检查还会发现同样的损坏。"}
+      - {when: "member_id(bad) != before and alarms > 0", en: "{bad} is whole again, but the alarm stays until someone clears it. Type etcdctl alarm disarm in the Console.", zh_CN: "{bad} 已经修好，但告警要有人解除才会消失。请在控制台输入 etcdctl alarm disarm。"}
+      - {en: "etcdctl alarm disarm isn’t enough, because the next check finds the same damage.", zh_CN: "光执行 etcdctl alarm disarm 不够，下一次检查还会发现同样的损坏。"}
       - {en: "{bad} can get all its data from the leader again. In its menu, choose “More” → “Wipe data…”.", zh_CN: "{bad} 可以从领导者那里重新取得全部数据。在它的菜单里选择“更多”→“清空数据…”。"}
     solution: ["wipe {bad}", {until: "running == 3 and calm"}, "disarm"]
     mistakes:
@@ -79,7 +79,7 @@ steps:
     say:
       en: "{bad} rejoined without data, rebuilt its store from the leader’s log, and now returns {mended}. Writes are accepted again."
       zh_CN: "{bad} 不带数据重新加入，用领导者的日志重建了存储，应答是 {mended}。写入也恢复了。"
-    show: {picture: ring, tab: storage}
+    show: {picture: ring, tab: console}
     point: ["client Alice", "client Bob"]
 review:
   - ask: {en: "How do you find the node whose data differs?", zh_CN: "怎样找出不一致的节点？"}

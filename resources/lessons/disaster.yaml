@@ -26,12 +26,12 @@ steps:
       - {value: "1"}
       - {value: "2"}
     task:
-      en: "Make that mistake. Type in the Console: etcdctl del course/ --prefix"
-      zh_CN: "犯一次这个错误。在控制台输入：etcdctl del course/ --prefix"
+      en: "Make that mistake. Type in the Console:\netcdctl del course/ --prefix"
+      zh_CN: "犯一次这个错误。在控制台输入：\netcdctl del course/ --prefix"
     type: "etcdctl del course/ --prefix"
     solution: ["delete-keys 'course/*'"]
     done: "leader != '' and deleted(leader, 'course/room') > 0 and deleted(leader, 'course/students') > 0"
-    do: ["at {follower} get course/room as there"]
+    do: ["at {follower} get course/room --client Carol as there"]
     wait: "calm"
     say:
       en: "Replicas protect against hardware failure, not human error. For that you need a backup, or the keys’ old versions."
@@ -83,7 +83,7 @@ steps:
       zh_CN: "三个里只剩一个，选不出领导者，也移除不了成员。Raft 自己没有出路。"
     header: [leader]
     point: ["members", "node {one}"]
-  - ask: {en: "The cluster had three keys. We restart {one} with --force-new-cluster. How many will it have?", zh_CN: "集群原来有三个键。用 --force-new-cluster 启动 {one} 之后，它会有几个键？"}
+  - ask: {en: "--force-new-cluster turns {one} into a cluster of its own. The old one had three keys. How many will it have?", zh_CN: "--force-new-cluster 让 {one} 自己组成一个集群。原来的集群有三个键，新集群会有几个？"}
     pick: number
     choices:
       - {value: "0", right: "keys(one) == 0"}
@@ -91,8 +91,8 @@ steps:
       - {value: "2", right: "keys(one) == 2", expected: true}
       - {value: "3", right: "keys(one) == 3"}
     task:
-      en: "Make it a one-node cluster. Type in the Console: cluster force-new {one}"
-      zh_CN: "让它成为单节点集群。在控制台输入：cluster force-new {one}"
+      en: "Make it a one-node cluster. Type in the Console:\ncluster force-new {one}"
+      zh_CN: "让它成为单节点集群。在控制台输入：\ncluster force-new {one}"
     type: "cluster force-new {one}"
     solution: ["force-new {one}"]
     done: "process(one) == 'running' and voters == 1"
@@ -102,7 +102,7 @@ steps:
       en: "{one} never got course/exam, so that committed write is lost. Raft alone would never allow that, and a safety check turns red."
       zh_CN: "{one} 从未收到 course/exam，所以这次已提交的写入丢了。Raft 本身绝不允许这样，于是安全检查变红了。"
     point: ["client Bob", "checks"]
-  - remember: {top: "revision"}
+  - remember: {top: "revision(one)"}
     ask: {en: "{one} fails too, at revision {top}. We restore the snapshot, which was saved at revision {good}. What will the revision be?", zh_CN: "{one} 也坏了，当时是修订版本 {top}。我们用修订版本 {good} 时保存的快照来恢复。之后修订版本是多少？"}
     pick: number
     choices:

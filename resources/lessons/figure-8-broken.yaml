@@ -39,7 +39,7 @@ steps:
     hints:
       - {when: "termat(n2, last(n2)) == 4", en: "n2 has n1’s entry from term 4 now, so n3 can’t win. Click “Reset this step”.", zh_CN: "n2 已经有了 n1 任期 4 的条目，n3 赢不了了。请点击“重置这一步”。"}
       - {when: "role(n1) != 'leader'", en: "n1 has stepped down, so it can’t commit anything. Click “Reset this step”.", zh_CN: "n1 已经下台，什么也提交不了了。请点击“重置这一步”。"}
-      - {en: "Choose “Time out now” for n3. Then deliver its request to n2, and n2’s reply.", zh_CN: "对 n3 选择“立即超时”。再把它的请求送达 n2，把 n2 的回复送回来。"}
+      - {en: "Choose “Time out now” for n3. Then deliver everything that waits between n3 and n2, one message at a time.", zh_CN: "对 n3 选择“立即超时”。再把停在 n3 和 n2 之间的消息逐条送达。"}
     solution: ["play figure-8 15"]
     mistakes:
       - ["timeout n3"]

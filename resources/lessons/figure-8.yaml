@@ -112,7 +112,7 @@ steps:
       en: "{boss} didn’t commit x = old, because a leader only counts replicas of entries from its current term. Then it crashed again."
       zh_CN: "{boss} 没有提交 x = old：领导者只统计自己任期的条目存了几份。然后它又宕机了。"
     header: [leader, commit]
-    show: {picture: logs}
+    show: {picture: logs, entry: "place"}
     point: ["entry put x = old"]
   # The timers stay frozen until {d} has won. Then they run, because the task needs them.
   - ask: {en: "{boss} is down, and {a} is frozen. If {b}, {c} and {d} come back, which of them can be elected?", zh_CN: "{boss} 宕机了，{a} 还冻结着。如果 {b}、{c} 和 {d} 都回来，其中哪一个能当选？"}
@@ -148,8 +148,8 @@ steps:
     show: {picture: logs, entry: "place"}
     point: ["log {b}", "at {b} comparison"]
   - task:
-      en: "Two logs still have x = old. Get it out of every log."
-      zh_CN: "还有两份日志里有 x = old。让它从所有日志里消失。"
+      en: "{boss} and {a} still have x = old in their logs. Get it out of every log."
+      zh_CN: "{boss} 和 {a} 的日志里还有 x = old。让它从所有日志里消失。"
     hints:
       - {when: "in_touch < majority", en: "The cluster needs three of its five nodes to make progress. Bring back the ones that are down.", zh_CN: "五个里要有三个在运行才能继续。让缺席的节点回来。"}
       - {en: "A log is repaired only while its node hears from the leader. Click {boss} and {a}.", zh_CN: "节点要能收到领导者的消息，日志才会被修正。点击 {boss} 和 {a} 看看。"}
@@ -163,7 +163,7 @@ steps:
       en: "x = old is gone from every log. No guarantee is violated, because the write was never acknowledged to the client."
       zh_CN: "哪份日志里都没有 x = old 了。这不违反任何保证：写它的客户端从未收到“已写入”的应答。"
     show: {picture: logs, entry: "place"}
-    point: ["at {boss} entry noop", "client Alice"]
+    point: ["log {boss}", "log {a}", "client Alice"]
   - remember: {next: "follower", top: "last(leader)"}
     ask: {en: "{next} takes over as leader, and no client writes anything. How many entries are added to the log?", zh_CN: "{next} 接任领导者，没有客户端写入。日志会增加几个条目？"}
     pick: number

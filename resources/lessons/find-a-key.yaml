@@ -22,8 +22,8 @@ steps:
     term: {en: "bbolt", zh_CN: "bbolt"}
     point: ["layer backend"]
   - task:
-      en: "The file isn’t sorted by key, so how is x found? Type in the Console: etcdctl get x"
-      zh_CN: "文件不按键排序，那怎样找到 x？在控制台输入：etcdctl get x"
+      en: "The file isn’t sorted by key, so how is x found? Type in the Console:\netcdctl get x"
+      zh_CN: "文件不按键排序，那怎样找到 x？在控制台输入：\netcdctl get x"
     type: "etcdctl get x"
     solution: ["at n1 get x as tried"]
     done: "read_result(n1, 'x') == 'found'"
@@ -42,8 +42,8 @@ steps:
       - {value: "3"}
       - {value: "4"}
     task:
-      en: "Try it. Type in the Console: etcdctl get x --rev=3"
-      zh_CN: "试试看。在控制台输入：etcdctl get x --rev=3"
+      en: "Try it. Type in the Console:\netcdctl get x --rev=3"
+      zh_CN: "试试看。在控制台输入：\netcdctl get x --rev=3"
     type: "etcdctl get x --rev=3"
     solution: ["at n1 get x --revision 3 as tried"]
     done: "read_revision(n1, 'x') == 3"
@@ -85,8 +85,8 @@ steps:
       - ["put z 1"]
     wait: "calm and revision > mark and keys(n1) == 2 and (value(n1, 'x') == 'b' or changed(n1, 'x') <= mark) and (value(n1, 'y') == '1' or changed(n1, 'y') <= mark)"
     say:
-      en: "Even an unchanged value gets a new row, at the end of the backend. No earlier row is ever overwritten."
-      zh_CN: "即使值没有变，也会在后端的末尾新增一行。原有的行从不被覆盖。"
+      en: "Every change adds a row at the end of the backend, even a delete, or a put of the same value. No earlier row is overwritten."
+      zh_CN: "每次变更都会在后端的末尾新增一行，删除和写入相同的值也不例外。原有的行不会被覆盖。"
     show: {tab: console, layers: ["backend"], accent: "backend"}
     point: ["layer backend"]
   - first: {en: "A client deletes y and then tries to read it.", zh_CN: "一个客户端删除 y，然后试着读取它。"}

@@ -56,7 +56,7 @@ steps:
     say:
       en: "{boss} remembered {away}’s match index, {end}, and sent only the entries after it. {away} accepted them."
       zh_CN: "{boss} 记得 {away} 的匹配索引是 {end}，所以只发了它后面的条目。{away} 接受了。"
-    point: ["at {away} message append-accepted to {boss}", "at {away} entry put a = 4"]
+    point: ["at {away} entry put a = 2", "at {away} message append-accepted to {boss}"]
   - remember: {mark: "revision", slow: "follower(2)"}
     task:
       en: "Make a follower miss at least two writes without killing it."

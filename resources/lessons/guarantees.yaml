@@ -31,8 +31,8 @@ steps:
     do: ["campaign {a}", "campaign {b}"]
     wait: "leader != '' and calm"
     say:
-      en: "Election safety: each term has at most one leader. Here, {leader} won term {term(leader)}."
-      zh_CN: "选举安全性：一个任期最多有一个领导者。这里 {leader} 赢得了任期 {term(leader)}。"
+      en: "Election safety: each term has at most one leader. Each candidate voted for itself, so no one won until {leader} did, in term {term(leader)}."
+      zh_CN: "选举安全性：一个任期最多有一个领导者。两个候选人都投了自己，谁也没当选；直到任期 {term(leader)}，{leader} 才赢得选举。"
     header: [term, leader]
     term: {en: "Election safety", zh_CN: "选举安全性"}
     point: ["tally", "node {leader}"]
@@ -68,8 +68,8 @@ steps:
     show: {picture: "logs", entry: "place"}
     point: ["entry put x = 3", "entry put x = 8"]
   - task:
-      en: "Reconnect {old}, and watch index {place} in its log: click “Heal all”."
-      zh_CN: "让 {old} 重新连上，注意它日志里的索引 {place}：点击“全部修复”。"
+      en: "Reconnect {old}, and watch x = 3 in its log: click “Heal all”."
+      zh_CN: "让 {old} 重新连上，注意它日志里的 x = 3：点击“全部修复”。"
     next: {en: "Heal all", zh_CN: "全部修复"}
     solution: ["heal"]
     done: "cut_links == 0"

@@ -11,16 +11,16 @@ steps:
   - wait: "calm"
     show: {disc: term}
   - task:
-      en: "The Console has the client’s certificate. Type in the Console: etcdctl put x 1"
-      zh_CN: "控制台带着客户端证书。在控制台输入：etcdctl put x 1"
+      en: "This node serves only HTTPS. Type in the Console:\netcdctl put x 1"
+      zh_CN: "这个节点只提供 HTTPS。在控制台输入：\netcdctl put x 1"
     type: "etcdctl put x 1"
     solution: ["at n1 put x 1"]
     done: "value(n1, 'x') == '1'"
     do: ["at n1 get x as seen"]
     wait: "seen == '1'"
     say:
-      en: "The client read x = {seen}. With HTTPS, everything that the client and the node send each other is encrypted."
-      zh_CN: "客户端读到 x = {seen}。使用 HTTPS 时，客户端和节点之间传输的内容都是加密的。"
+      en: "Your write succeeded, and Alice has read x = {seen}. With HTTPS, everything between a client and the node is encrypted."
+      zh_CN: "你的写入成功了，Alice 也读到了 x = {seen}。有了 HTTPS，客户端和节点之间的所有内容都是加密的。"
     term: {en: "HTTPS", zh_CN: "HTTPS"}
     point: ["at n1 connection Alice", "at n1 flags listen-client-urls"]
   - say:
@@ -45,8 +45,8 @@ steps:
       - {en: "No, the node checks the client’s password.", zh_CN: "不能，节点还要检查密码。"}
     do: [{refused: "at n1 get x --wrong-key --client Bob as never"}]
     say:
-      en: "Bob has the certificate, but another private key, so he can’t complete the handshake. A certificate is public; its private key is secret."
-      zh_CN: "Bob 有这张证书，私钥却不对，所以完不成握手。证书是公开的，私钥才是秘密。"
+      en: "Bob has the certificate, but not the private key that belongs to it, so he can’t connect. A certificate is public; its private key is secret."
+      zh_CN: "Bob 有这张证书，却没有与它配对的私钥，所以连不上。证书是公开的，私钥才是秘密。"
     term: {en: "private key", zh_CN: "私钥"}
     point: ["at n1 connection Bob", "certificate client", "private-key"]
   - ask: {en: "--cert-file turns on TLS for clients. Does it also protect the traffic between members?", zh_CN: "--cert-file 为客户端开启了 TLS。它也能保护成员之间的通信吗？"}

@@ -53,8 +53,8 @@ steps:
     show: {select: "{leader}"}
     point: ["layer leases", "node {leader}"]
   - task:
-      en: "The worker shuts down cleanly, and gives up its lease. Type in the Console: etcdctl lease revoke {lease}"
-      zh_CN: "工作进程正常退出，交还租约。在控制台输入：etcdctl lease revoke {lease}"
+      en: "The worker shuts down cleanly, and gives up its lease. Type in the Console:\netcdctl lease revoke {lease}"
+      zh_CN: "工作进程正常退出，交还租约。在控制台输入：\netcdctl lease revoke {lease}"
     type: "etcdctl lease revoke {lease}"
     solution: ["revoke {lease}"]
     done: "leader != '' and leases(leader) == 0"
@@ -67,14 +67,12 @@ steps:
     show: {select: "{leader}"}
     point: ["key worker/1 deleted"]
   - wait: "calm and running == 3"
-  - remember: {now: "leader", a: "follower(1)", b: "follower(2)"}
-    ask: {en: "Another worker writes a key through {a}, with a 5-second lease, and crashes. Which node decides to delete the key?", zh_CN: "另一个工作进程通过 {a} 写入一个键，租约是 5 秒，随后它宕机了。由哪个节点决定删除这个键？"}
-    pick: node
+  - remember: {now: "leader", a: "follower(1)"}
+    ask: {en: "Another worker writes a key through {a}, with a 5-second lease, and crashes. Who decides to delete the key?", zh_CN: "另一个工作进程通过 {a} 写入一个键，租约是 5 秒，随后它宕机了。由谁决定删除这个键？"}
     choices:
-      - {value: "{a}", right: "leader == a"}
-      - {value: "{now}", right: "leader == now", expected: true}
-      - {value: "{b}", right: "leader == b"}
-      - {en: "None, because an operator has to", zh_CN: "哪个都不会，要由运维人员删除"}
+      - {en: "{a}, which took the request", zh_CN: "接受请求的 {a}"}
+      - {en: "Each node, by its own clock", zh_CN: "各节点按自己的时钟决定"}
+      - {en: "{now}, which is the leader", zh_CN: "担任领导者的 {now}", right: true}
     first: {en: "The worker writes worker/2 with its lease, and never renews it.", zh_CN: "工作进程写入 worker/2 并绑定租约，之后再也不续约。"}
     do: ["at {a} grant 5 as short", "at {a} put worker/2 alive --lease {short}"]
     wait: "calm and leases(leader) == 0 and deleted(leader, 'worker/2') > 0"

@@ -18,7 +18,7 @@ steps:
     header: []
     term: {en: "quota", zh_CN: "配额"}
     point: ["layer size"]
-  - ask: {en: "A client tries to write 11 MiB more. About how many MiB will the file have afterward?", zh_CN: "客户端还想再写入 11 MiB。之后文件大约有多少 MiB？"}
+  - ask: {en: "A client tries to write 11 MiB more. To the nearest whole MiB, how large will the file be?", zh_CN: "客户端还想再写入 11 MiB。之后文件有多少 MiB（取整数）？"}
     pick: number
     choices:
       - {value: "0"}
@@ -78,8 +78,8 @@ steps:
     term: {en: "disarms", zh_CN: "解除"}
     point: ["client Alice"]
   - task:
-      en: "Clear the alarm, so that the client can try again. Type in the Console: etcdctl alarm disarm"
-      zh_CN: "解除告警，让客户端再试一次。在控制台输入：etcdctl alarm disarm"
+      en: "Clear the alarm, so that the client can try again. Type in the Console:\netcdctl alarm disarm"
+      zh_CN: "解除告警，让客户端再试一次。在控制台输入：\netcdctl alarm disarm"
     type: "etcdctl alarm disarm"
     solution: ["disarm"]
     done: "alarms == 0"

@@ -10,12 +10,11 @@ looks: cells
 cluster: {nodes: 3, check-quorum: off}
 rewindable: true
 steps:
-  - wait: "calm"
-  # {b}’s timer is frozen, so that the same node wins in every run.
-  - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
-    do: ["put x old", {until: "calm"}, "hold {b} timers"]
+  # A follower’s timer is frozen, so that the same node wins in every run.
+  - do: [{until: "calm"}, "put x old", {until: "calm"}, "hold {follower(2)} timers"]
     wait: "calm"
-  - task:
+  - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
+    task:
       en: "All three nodes have x = old. Cut off the leader: click {boss} and choose “Isolate”."
       zh_CN: "三个节点都有 x = old。把领导者隔离：点击 {boss}，选择“隔离”。"
     next: {en: "Isolate {boss}", zh_CN: "隔离 {boss}"}
@@ -59,6 +58,7 @@ steps:
       en: "The client gets “{seen}”, a stale read. Reading from a node’s local store is fast, but the data may be out of date."
       zh_CN: "“{seen}”是陈旧读：很快，直接来自这个节点自己的存储，但可能已经过时。"
     term: {en: "stale read", zh_CN: "陈旧读"}
+    show: {disc: term}
     point: ["client Alice"]
   - ask: {en: "Another client reads x from {boss}, this time with the default consistency. What happens?", zh_CN: "另一个客户端用默认方式向 {boss} 读 x。这次呢？"}
     choices:
@@ -116,7 +116,7 @@ review:
       - {en: "When checking who holds a lock", zh_CN: "要确认锁在谁手里的时候", position: 1}
       - {en: "Whenever the read goes to the leader", zh_CN: "读请求发给领导者的时候", position: 1}
     say: {en: "Serializable reads don’t need a leader, so they keep working during an outage.", zh_CN: "可串行化读不需要领导者，所以故障期间也能用。"}
-    replay: 6
+    replay: 5
   - ask: {en: "Can a linearizable read be served without adding to the log?", zh_CN: "线性一致读可以不写日志吗？"}
     choices:
       - {en: "Yes, a round of heartbeats is enough.", zh_CN: "可以，一轮心跳就够了。", right: true}

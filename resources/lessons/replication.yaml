@@ -25,8 +25,8 @@ steps:
       - {value: "{top}", right: "entry(boss, 'put x = 1') == top"}
       - {value: "{top + 1}", right: "entry(boss, 'put x = 1') == top + 1", expected: true}
     task:
-      en: "You are the client. Type in the Console: etcdctl put x 1"
-      zh_CN: "你来当客户端。在控制台输入：etcdctl put x 1"
+      en: "You are the client. Type in the Console:\netcdctl put x 1"
+      zh_CN: "你来当客户端。在控制台输入：\netcdctl put x 1"
     type: "etcdctl put x 1"
     solution: ["put x 1"]
     done: "entry(boss, 'put x = 1') > 0"
@@ -53,8 +53,8 @@ steps:
     wait: "disks_with('put x = 5') == 2 and entry(a, 'put x = 5') > 0 and commit(boss) < entry(boss, 'put x = 5')"
     hold: timers
     say:
-      en: "The AppendEntries message carrying x = 5 has reached {a}, but two others are held. Only two of the five disks have the entry."
-      zh_CN: "带着 x = 5 的 AppendEntries 消息已经到了 {a}，另外两条被暂扣。五块磁盘里，只有两块存下了它。"
+      en: "The AppendEntries message carrying x = 5 has reached {a}, but not {b} or {c}. Only two of the five disks have the entry."
+      zh_CN: "带着 x = 5 的 AppendEntries 消息已经到了 {a}，还没到 {b} 和 {c}。五块磁盘里，只有两块存下了它。"
     term: {en: "AppendEntries", zh_CN: "AppendEntries"}
     show: {picture: ring}
     point: ["entry put x = 5"]
@@ -74,8 +74,8 @@ steps:
     wait: "commit(boss) >= entry(boss, 'put x = 5') and commit(c) >= entry(boss, 'put x = 5') and waiting == 0 and disks_with('put x = 5') == 3"
     hold: timers
     say:
-      en: "Three out of five is a quorum, so the entry is committed. The leader advances its commit index and responds to the client."
-      zh_CN: "五个里有三个，就是多数派：条目已提交。领导者推进提交索引（commit index），并答复客户端。"
+      en: "The frozen {b} can’t store anything, but {c} did. Three out of five is a quorum, so x = 5 is committed: {boss} advances its commit index, and responds."
+      zh_CN: "{b} 冻结着，存不了；{c} 存下了。五个里有三个就是多数派，条目已提交：{boss} 推进提交索引（commit index），并答复客户端。"
     header: [commit]
     term: {en: "committed", zh_CN: "已提交"}
     show: {picture: ring}

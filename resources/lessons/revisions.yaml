@@ -10,8 +10,8 @@ steps:
   - wait: "calm"
     show: {picture: "store", layers: ["chart"], accent: "chart"}
   - task:
-      en: "The store is empty. Type in the Console: etcdctl put x a"
-      zh_CN: "存储还是空的。在控制台输入：etcdctl put x a"
+      en: "The store is empty. Type in the Console:\netcdctl put x a"
+      zh_CN: "存储还是空的。在控制台输入：\netcdctl put x a"
     type: "etcdctl put x a"
     solution: ["put x a"]
     done: "leader != '' and value(leader, 'x') == 'a'"
@@ -41,8 +41,8 @@ steps:
       - {en: "Yes, by reading at revision {then}.", zh_CN: "能，指定修订版本 {then} 就行。", right: "seen == 'a'", expected: true}
       - {en: "Yes, by reading from a follower.", zh_CN: "能，改从跟随者读取就行。"}
     task:
-      en: "Try it. Type in the Console: etcdctl get x --rev={then}"
-      zh_CN: "试试看。在控制台输入：etcdctl get x --rev={then}"
+      en: "Try it. Type in the Console:\netcdctl get x --rev={then}"
+      zh_CN: "试试看。在控制台输入：\netcdctl get x --rev={then}"
     type: "etcdctl get x --rev={then}"
     solution: ["at {leader} get x --revision {then} as tried"]
     done: "read_revision(n1, 'x') == then or read_revision(n2, 'x') == then or read_revision(n3, 'x') == then"
@@ -63,8 +63,8 @@ steps:
       - {value: "{then + 1}", right: "mod_revision(leader, 'x') == then + 1", expected: true}
       - {value: "{then + 2}", right: "mod_revision(leader, 'x') == then + 2"}
     task:
-      en: "Ask for all the fields. Type in the Console: etcdctl get x -w=json"
-      zh_CN: "看看所有字段。在控制台输入：etcdctl get x -w=json"
+      en: "Ask for all the fields. Type in the Console:\netcdctl get x -w=json"
+      zh_CN: "看看所有字段。在控制台输入：\netcdctl get x -w=json"
     type: "etcdctl get x -w=json"
     solution: ["at {leader} get x as latest"]
     done: "(read_result(n1, 'x') == 'found' and read_revision(n1, 'x') == 0) or (read_result(n2, 'x') == 'found' and read_revision(n2, 'x') == 0) or (read_result(n3, 'x') == 'found' and read_revision(n3, 'x') == 0)"
@@ -115,7 +115,7 @@ steps:
       en: "The life of a key, from its first write to its tombstone, is called a generation. The version starts at 1 in each one."
       zh_CN: "一个键从第一次写入到留下墓碑，这段历史叫做一代（generation）。每一代的版本都从 1 开始。"
     term: {en: "generation", zh_CN: "generation"}
-    show: {layers: ["chart", "generations"], accent: "generations", keys: []}
+    show: {layers: [chart, versions, generations], accent: generations, keys: []}
     point: ["layer generations"]
 review:
   - ask: {en: "A put writes the same value that the key already has. What happens?", zh_CN: "写入的值与键现有的值相同。会发生什么？"}

@@ -23,8 +23,8 @@ steps:
       - {en: "Yes, the two followers form a quorum.", zh_CN: "能，两个跟随者就够了。", right: "commit(boss) >= entry(boss, 'put x = 1')", expected: true, position: 1}
       - {en: "Yes, the leader’s memory counts as a disk.", zh_CN: "能，领导者的内存也算一份。", position: 2}
     task:
-      en: "Stall the leader’s disk. Type in the Console: cluster disk slow {boss} 24h"
-      zh_CN: "让领导者的磁盘卡住。在控制台输入：cluster disk slow {boss} 24h"
+      en: "Stall the leader’s disk. Type in the Console:\ncluster disk slow {boss} 24h"
+      zh_CN: "让领导者的磁盘卡住。在控制台输入：\ncluster disk slow {boss} 24h"
     type: "cluster disk slow {boss} 24h"
     solution: ["disk slow {boss} 24h"]
     done: "hanging >= 1"

@@ -49,11 +49,11 @@ steps:
     show: {select: "{boss}", layers: ["snapshot", "tape"], accent: "snapshot"}
     point: ["layer snapshot"]
   - say:
-      en: "For this lesson, nodes take a snapshot every 10 entries. etcd’s default is every 10,000 (100,000 before version 3.6)."
-      zh_CN: "本课每 10 个条目就做一次快照。etcd 默认是 10,000 个（3.6 版之前是 100,000 个）。"
+      en: "For this lesson, nodes take a snapshot once more than 10 entries have piled up. etcd’s default is 10,000 (100,000 before version 3.6)."
+      zh_CN: "本课里，新条目超过 10 个就做一次快照。etcd 默认是 10,000 个（3.6 版之前是 100,000 个）。"
     show: {layers: ["snapshot"]}
     point: ["at {boss} flags snapshot-count", "layer snapshot"]
-  - ask: {en: "{away} comes back, but the entries after index {end} are gone. How does it catch up?", zh_CN: "{away} 重新启动。索引 {end} 之后的条目已经没有了。它怎样追上？"}
+  - ask: {en: "{away} comes back, but the entries that it needs next are gone. How does it catch up?", zh_CN: "{away} 重新启动。它接下来需要的条目已经没有了。它怎样追上？"}
     choices:
       - {en: "It can’t, so it has to be replaced.", zh_CN: "它追不上，只能换掉这个节点。", right: "last(away) < first(boss)"}
       - {en: "{boss} sends it a snapshot, then new entries.", zh_CN: "{boss} 先发快照，再发条目。", right: "last(away) >= first(boss)", expected: true}

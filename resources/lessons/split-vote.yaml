@@ -40,7 +40,7 @@ steps:
     say:
       en: "We froze the timers, killed the leader and cut three links, all on purpose. Look at who can still reach whom."
       zh_CN: "我们特意冻结了计时器，杀死了领导者，还切断了三条链路。看看谁还能联系到谁。"
-    point: ["at {a} links", "at {b} links"]
+    point: ["node {a}", "node {b}"]
   - ask: {en: "{a}’s timer runs out. How many votes will it get, including its own?", zh_CN: "{a} 的计时器走完了。算上自己的一票，它能得到几票？"}
     pick: number
     choices:
@@ -98,10 +98,10 @@ steps:
     point: ["timers", "tally"]
   - remember: {one: "leader", two: "follower(1)", three: "follower(2)"}
     task:
-      en: "With {running} nodes up, leave the cluster without a leader, and make it impossible to elect one."
-      zh_CN: "现在有 {running} 个节点在运行。让集群没有领导者，而且再也选不出来。"
+      en: "Leave the cluster without a leader, and make it impossible to elect one."
+      zh_CN: "让集群没有领导者，而且再也选不出来。"
     hints:
-      - {when: "in_touch < majority and roles('leader') > 0", en: "No other node can win now, but the cluster still has its old leader. Kill that node too.", zh_CN: "别的节点都无法当选了，但原来的领导者还在。把它也杀死。"}
+      - {when: "in_touch < majority and roles('leader') > 0", en: "No other node can win now, but a node still wears the crown. Kill that node.", zh_CN: "别的节点都无法当选了，但还有一个节点戴着王冠。把它杀死。"}
       - {en: "A candidate needs three votes. How many nodes can you leave running?", zh_CN: "当选要三票。最多可以剩下几个节点？"}
       - {en: "Choose “Kill” for the leader and for one more node, so that only two are left.", zh_CN: "对领导者和另一个节点选择“杀死”，只留下两个。"}
     solution: ["kill {one}", "kill {two}"]

@@ -103,19 +103,19 @@ steps:
       zh_CN: "三块磁盘里只有一块存下了 x = 1，{boss} 不能答复“已写入”。几秒后 Alice 等到超时，放弃了。"
     show: {picture: ring}
     point: ["client Alice", "entry put x = 1"]
-  - ask: {en: "x was 0, and Alice’s write x = 1 has timed out. What will x be once {a} resumes?", zh_CN: "x 原来是 0，Alice 写入 x = 1 超时了。{a} 解冻之后，x 会是多少？"}
+  - ask: {en: "x was 0, and Alice’s write x = 1 has timed out. What will x be once the followers resume?", zh_CN: "x 原来是 0，Alice 写入 x = 1 超时了。跟随者解冻之后，x 会是多少？"}
     pick: number
     choices:
       - {value: "0", right: "seen == '0'"}
       - {value: "1", right: "seen == '1'", expected: true}
       - {en: "It differs from node to node", zh_CN: "各节点上不一样"}
     task:
-      en: "Wake it up: click {a} and choose “Resume”."
-      zh_CN: "把它唤醒：点击 {a}，选择“解冻”。"
-    next: {en: "Resume {a}", zh_CN: "解冻 {a}"}
-    solution: ["resume {a}"]
-    done: "process(a) == 'running'"
-    do: ["resume {b}", {until: "calm"}, "at {boss} get x --client Bob as seen"]
+      en: "Wake them up: click {a} and choose “Resume”. Then do the same for {b}."
+      zh_CN: "把它们唤醒：点击 {a}，选择“解冻”。再对 {b} 做同样的操作。"
+    next: {en: "Resume both", zh_CN: "解冻两个节点"}
+    solution: ["resume {a}", "resume {b}"]
+    done: "paused == 0"
+    do: [{until: "calm"}, "at {boss} get x --client Bob as seen"]
     wait: "seen == '1'"
     say:
       en: "x is {seen}. A timeout doesn’t tell you whether a write succeeded. The entry stayed in the log and was committed later."

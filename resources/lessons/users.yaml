@@ -34,8 +34,8 @@ steps:
     term: {en: "authentication", zh_CN: "身份认证"}
     point: ["client Anonymous", "auth"]
   - task:
-      en: "We have added the user root, with the password chalk. Type in the Console: etcdctl auth enable"
-      zh_CN: "我们添加了用户 root，密码是 chalk。在控制台输入：etcdctl auth enable"
+      en: "We have added the user root, with the password chalk. Type in the Console:\netcdctl auth enable"
+      zh_CN: "我们添加了用户 root，密码是 chalk。在控制台输入：\netcdctl auth enable"
     type: "etcdctl auth enable"
     solution: ["at n1 auth on"]
     done: "entry(n1, 'auth enable') > 0"

@@ -21,8 +21,8 @@ steps:
     show: {picture: watch, select: "{node}", layers: [stream, synced], accent: synced}
     point: ["layer synced"]
   - task:
-      en: "Change the watched key. Type in the Console: etcdctl put x 4"
-      zh_CN: "修改被监听的键。在控制台输入：etcdctl put x 4"
+      en: "Change the watched key. Type in the Console:\netcdctl put x 4"
+      zh_CN: "修改被监听的键。在控制台输入：\netcdctl put x 4"
     type: "etcdctl put x 4"
     solution: ["put x 4"]
     done: "value(node, 'x') == '4'"
@@ -80,8 +80,8 @@ steps:
       - {value: "2", right: "events >= 2", expected: true}
       - {value: "3"}
     task:
-      en: "Try it. Type in the Console: etcdctl put job/2 go"
-      zh_CN: "试试看。在控制台输入：etcdctl put job/2 go"
+      en: "Try it. Type in the Console:\netcdctl put job/2 go"
+      zh_CN: "试试看。在控制台输入：\netcdctl put job/2 go"
     type: "etcdctl put job/2 go"
     solution: ["put job/2 go"]
     done: "value(node, 'job/2') == 'go'"
@@ -155,13 +155,12 @@ steps:
       - {en: "The node cancels its watch with an error.", zh_CN: "它的监听会被取消并报错。", right: "watchers(node, 'canceled') >= 1", expected: true}
       - {en: "It gets the old changes from the WAL.", zh_CN: "它会从 WAL 收到旧的变更。", position: 1}
     task:
-      en: "Try it. Type in the Console: etcdctl watch x --rev=2"
-      zh_CN: "试试看。在控制台输入：etcdctl watch x --rev=2"
+      en: "Try it. Type in the Console:\netcdctl watch x --rev=2"
+      zh_CN: "试试看。在控制台输入：\netcdctl watch x --rev=2"
     type: "etcdctl watch x --rev=2"
     solution: ["at {node} watch x --from 2 as tried"]
     done: "watchers(n1, 'canceled') >= 1 or watchers(n2, 'canceled') >= 1 or watchers(n3, 'canceled') >= 1"
-    do: ["at {node} watch x --from 2 as late"]
-    wait: "watchers(node, 'canceled') >= 1"
+    wait: "watchers(n1, 'canceled') >= 1 or watchers(n2, 'canceled') >= 1 or watchers(n3, 'canceled') >= 1"
     say:
       en: "The node canceled the watcher with an error rather than skip changes. The client must read the current value, then watch from there."
       zh_CN: "节点不会跳过变更，而是取消这个 watcher 并返回错误。客户端要先读取当前的值，再从那里继续监听。"

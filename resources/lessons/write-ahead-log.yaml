@@ -14,8 +14,8 @@ steps:
     do: ["stall backend {boss}"]
     wait: "stalled(boss, 'backend') and saved(boss) == applied(boss)"
   - task:
-      en: "Let’s follow a write all the way to the disk. Type in the Console: etcdctl put x 5"
-      zh_CN: "我们跟着一次写入，一直走到磁盘。在控制台输入：etcdctl put x 5"
+      en: "Let’s follow a write all the way to the disk. Type in the Console:\netcdctl put x 5"
+      zh_CN: "我们跟着一次写入，一直走到磁盘。在控制台输入：\netcdctl put x 5"
     type: "etcdctl put x 5"
     solution: ["at {boss} put x 5"]
     done: "entry(boss, 'put x = 5') > 0"

@@ -126,12 +126,12 @@
         <translation>全部修复</translation>
     </message>
     <message>
-        <source>Remove all network and disk faults, and start the nodes that are down</source>
-        <translation>清除所有网络和磁盘故障，并启动宕机的节点</translation>
-    </message>
-    <message>
         <source>Command: %1</source>
         <translation>命令：%1</translation>
+    </message>
+    <message>
+        <source>Remove all network and disk faults, and bring back every node</source>
+        <translation>清除所有网络和磁盘故障，并让所有节点恢复运行</translation>
     </message>
 </context>
 <context>
@@ -9354,6 +9354,10 @@
         <source>You answered %1. The answer is %2.</source>
         <translation>你的回答是 %1，答案是 %2。</translation>
     </message>
+    <message>
+        <source>You made no prediction. The answer is %1.</source>
+        <translation>你没有做出预测。答案是 %1。</translation>
+    </message>
 </context>
 <context>
     <name>LessonBrowser</name>
@@ -9600,10 +9604,6 @@
 <context>
     <name>LessonValues</name>
     <message>
-        <source>A rule may be disabled</source>
-        <translation>可能会关掉一条规则</translation>
-    </message>
-    <message>
         <source>term</source>
         <translation>任期</translation>
     </message>
@@ -9622,6 +9622,10 @@
     <message>
         <source>revision</source>
         <translation>修订版本</translation>
+    </message>
+    <message>
+        <source>Rule-breaking lesson</source>
+        <translation>本课会关掉一条规则</translation>
     </message>
 </context>
 <context>
@@ -18409,6 +18413,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>Find out</source>
         <translation>验证一下</translation>
     </message>
+    <message>
+        <source>Do it →</source>
+        <translation>开始 →</translation>
+    </message>
 </context>
 <context>
     <name>StepCard</name>
@@ -23968,6 +23976,14 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>This step needs another action: %1</source>
         <translation>这一步需要的操作是：%1</translation>
     </message>
+    <message>
+        <source>That was not run. This step needs: %1</source>
+        <translation>这条命令没有执行。这一步需要：%1</translation>
+    </message>
+    <message>
+        <source>What do you think?</source>
+        <translation>你觉得呢？</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::LiveClass</name>
@@ -24124,14 +24140,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>尚未复制</translation>
     </message>
     <message>
-        <source>entry %1 conflicts and will be overwritten</source>
-        <translation>条目&#xa0;%1 冲突：它将被覆盖</translation>
-    </message>
-    <message>
-        <source>entries %1–%2 conflict and will be overwritten</source>
-        <translation>条目&#xa0;%1–%2 冲突：它们将被覆盖</translation>
-    </message>
-    <message>
         <source>%1: %2, %3, last index %4, commit index %5</source>
         <translation>%1：%2，%3，日志到 %4，提交到 %5</translation>
     </message>
@@ -24154,6 +24162,14 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>frozen</source>
         <translation>已冻结</translation>
+    </message>
+    <message>
+        <source>entry %1 conflicts with the leader’s log</source>
+        <translation>条目 %1 与领导者的日志冲突</translation>
+    </message>
+    <message>
+        <source>entries %1–%2 conflict with the leader’s log</source>
+        <translation>条目 %1–%2 与领导者的日志冲突</translation>
     </message>
 </context>
 <context>
@@ -24940,10 +24956,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>写入被拒绝。读取、删除和压缩照常进行。</translation>
     </message>
     <message>
-        <source>This node has stopped serving requests because its data differs from the data on the other nodes.</source>
-        <translation>这个节点的数据与其他节点不同，因此已停止处理请求。</translation>
-    </message>
-    <message>
         <source>%1’s revision is unknown</source>
         <translation>%1 的修订版本未知</translation>
     </message>
@@ -24962,6 +24974,14 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>%1 is at revision %2, compacted up to %3</source>
         <translation>%1 在修订版本&#xa0;%2，已压缩到 %3</translation>
+    </message>
+    <message>
+        <source>since %1</source>
+        <translation>从 %1 起</translation>
+    </message>
+    <message>
+        <source>Writes are rejected, because the nodes’ data differs.</source>
+        <translation>各节点的数据不一致，所以写入会被拒绝。</translation>
     </message>
 </context>
 <context>

@@ -117,6 +117,30 @@ private slots:
         QCOMPARE(m_lessons->question()->results().at(0).chosenLetter, "B");
     }
 
+    void aTypedStepRunsOnlyItsOwnCommand() {
+        open(
+            "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm}\n"
+            "  - {ask: Which, pick: number, choices: [{value: '2', right: revision == 2}, {value: '3'}], task: Type,"
+            " type: etcdctl put x 1, solution: [put x 1], done: \"exists(n1, 'x')\", wait: calm, say: Done}\n");
+        QVERIFY(reaches(LessonPlayer::Asking));
+        const auto type = [this](const char* line) {
+            for (const char letter : std::string_view(line)) QTest::keyClick(m_window->window(), letter);
+            press(Qt::Key_Return);
+        };
+        const auto hasFocus = [this] { return m_window->window()->activeFocusItem()->inherits("QQuickTextInput"); };
+        QTRY_VERIFY(hasFocus());
+        type("2.0");
+        QVERIFY(reaches(LessonPlayer::Task));
+        QTRY_VERIFY(item("consoleInput") && hasFocus());
+        m_session->actions()->put("y", "1");
+        type("put x 2");
+        type("put x 1");
+        QVERIFY(reaches(LessonPlayer::Reading));
+        m_lessons->advance();
+        QVERIFY(reaches(LessonPlayer::Finished));
+        QVERIFY(m_lessons->question()->results().at(0).correct);
+    }
+
     void aHeldKeyAdvancesOnce() {
         open("cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm, say: One}\n  - {say: Two}\n  - {say: Three}\n");
         QVERIFY(reaches(LessonPlayer::Reading));

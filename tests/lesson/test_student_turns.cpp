@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check directed tasks, and questions that are answered on the picture, with a model cluster.
+#include "cluster/lesson/directed_task.h"
 #include "tests/lesson/model_run.h"
 #include "tests/runner/test_class.h"
 
@@ -99,6 +100,8 @@ private slots:
         row("partition n1", "cut n1 n2", true);
         row("partition n1", "cut n2 n3", false);
         row("partition n1", "partition n2", false);
+        row("add --learner", "add --learner", true);
+        row("add --learner", "add", false);
         row("heal", "heal n1 n2", true);
         row("at n1 put x 1", "put x 1", true);
     }
@@ -112,6 +115,15 @@ private slots:
         Run run = runOf(directedTask(solution.toStdString()));
         run.update(modelCluster(), kSecondNs);
         QCOMPARE(run.allows(action), allowed);
+    }
+
+    void aCommandMayBeTypedInAnyUsualForm() {
+        for (const char* line : {"get x --rev=2", "etcdctl  get x --rev 2", "raftariumctl get --rev=2 'x'"})
+            QVERIFY2(isSameCommandLine(line, "etcdctl get x --rev=2"), line);
+        for (const char* line : {"get x", "get x --rev=3", "get 2 --rev=x", "put x --rev=2"})
+            QVERIFY2(!isSameCommandLine(line, "etcdctl get x --rev=2"), line);
+        QVERIFY(isSameCommandLine("get x --write-out json", "etcdctl get x -w=json"));
+        QVERIFY(!isSameCommandLine("put 1 x", "etcdctl put x 1"));
     }
 
     void nextSkipsWhatTheStudentHasDone() {

@@ -42,6 +42,7 @@ telemetry::Transaction transactionPreview(const ClientRequest& request) {
 ClientPhase phaseAfter(const base::Error& error, bool maybeSent) {
     using enum base::Errc;
     if (const auto phase = telemetry::phaseAfterError(error.text)) return *phase;
+    if (!maybeSent && error.text.starts_with("tls:")) return ClientPhase::notSent;  // the client's files are unusable
     if (error.code == invalidArgument || error.code == unimplemented || error.code == notFound)
         return ClientPhase::rejected;
     if (!maybeSent) return ClientPhase::notSent;

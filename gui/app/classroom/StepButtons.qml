@@ -97,8 +97,11 @@ Row {
         readonly property bool queued: root.mode.inLesson && root.lessons.nextQueued
         readonly property bool atCaption: !root.mode.inLesson || root.lessons.state === LessonPlayer.Reading
                                           || root.lessons.state === LessonPlayer.Reviewing
-        readonly property var labels: [qsTr("Next →"), qsTr("Reveal"), qsTr("Queued"), qsTr("Find out")]
-        readonly property string label: labels[queued ? 2 : !reveals ? 0 : root.lessons.question.tested ? 3 : 1]
+        readonly property var labels: [qsTr("Next →"), qsTr("Reveal"), qsTr("Queued"), qsTr("Find out"),
+                                       qsTr("Do it →")]
+        readonly property bool starts: root.mode.inLesson && root.lessons.awaitsStart
+        readonly property string label:
+            labels[queued ? 2 : starts ? 4 : !reveals ? 0 : root.lessons.question.tested ? 3 : 1]
         readonly property string taskAction: root.mode.inLesson && !queued ? root.lessons.action : ""
 
         objectName: "lessonNext"
@@ -110,7 +113,7 @@ Row {
         isData: root.brief || taskAction.length > 0
         Accessible.name: taskAction || (queued || reveals ? label : qsTr("Next"))
         hint: qsTr("→ or Page Down (works with clickers)")
-        primary: enabled && !queued && (reveals || atCaption)
+        primary: enabled && !queued && (reveals || starts || atCaption)
         outlined: queued
         enabled: root.mode.inLesson && root.lessons.canGoNext
         onClicked: root.goOn()

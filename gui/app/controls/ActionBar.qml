@@ -114,7 +114,7 @@ Row {
         small: root.narrow
         letters: Theme.bodySize
         text: qsTr("Heal all")
-        hint: root.freePlay ? qsTr("Remove all network and disk faults, and start the nodes that are down")
+        hint: root.freePlay ? qsTr("Remove all network and disk faults, and bring back every node")
                             : qsTr("Remove all network and disk faults")
         onClicked: root.session.actions.healEverything(root.freePlay)
     }

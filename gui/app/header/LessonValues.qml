@@ -33,7 +33,7 @@ Row {
         id: warning
         anchors.verticalCenter: parent.verticalCenter
         visible: root.ruleOff
-        text: qsTr("A rule may be disabled")
+        text: qsTr("Rule-breaking lesson")
         color: Theme.color.danger
     }
     Chip {

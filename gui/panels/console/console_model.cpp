@@ -177,6 +177,10 @@ void ConsoleModel::enter(const QString& line) {
         m_session->settings()->setTyped(commands << command);
     show(m_text.begin(command));
     m_clock.start();
+    if (const QString objection = m_session->actions()->whyNoCommand(command); !objection.isEmpty()) {
+        finish(true, objection);
+        return;
+    }
     const auto words = control::shellWords(command.toStdString());
     if (!words) {
         finish(true, say(words.error()));

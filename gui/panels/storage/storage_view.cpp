@@ -116,14 +116,14 @@ AlarmRow StorageView::alarmRow(const observe::Alarm& alarm) const {
     const Player& player = *session()->player();
     const observe::TimeNs since = observe::alarmSince(session()->history(), alarm, player.atNs());
     const QString raiser = session()->roster()->nameOf(alarm.member);
+    const QString sinceText = timeText(since - player.beginNs(), 1);
     const bool space = alarm.type == observe::AlarmType::noSpace;
-    return {
-        space ? QStringLiteral("NOSPACE") : QStringLiteral("CORRUPT"),
-        since == 0 ? tr("raised by %1").arg(raiser)
-                   : tr("since %1, raised by %2").arg(timeText(since - player.beginNs(), 1), raiser),
-        space
-            ? tr("Writes are rejected. Reads, deletes and compactions still work.")
-            : tr("This node has stopped serving requests because its data differs from the data on the other nodes.")};
+    return {space ? QStringLiteral("NOSPACE") : QStringLiteral("CORRUPT"),
+            raiser.isEmpty() ? (since == 0 ? QString() : tr("since %1").arg(sinceText))
+            : since == 0     ? tr("raised by %1").arg(raiser)
+                             : tr("since %1, raised by %2").arg(sinceText, raiser),
+            space ? tr("Writes are rejected. Reads, deletes and compactions still work.")
+                  : tr("Writes are rejected, because the nodes’ data differs.")};
 }
 
 // While the node is still counting, the previous count stays on screen with its revision, unless a compaction has made

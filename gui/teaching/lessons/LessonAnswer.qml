@@ -34,7 +34,9 @@ Row {
                 const result = root.modelData
                 if (result.correct)
                     return result.correctText
-                if (result.pickedText.length > 0 && !result.voted)
+                if (result.picks && !result.voted && root.skipped)
+                    return qsTr("You made no prediction. The answer is %1.").arg(result.correctText)
+                if (result.picks && !result.voted)
                     return qsTr("You answered %1. The answer is %2.").arg(result.pickedText).arg(result.correctText)
                 const chose = result.voted ? qsTr("The class chose %1. The answer is %2: %3")
                     : qsTr("You chose %1. The answer is %2: %3")

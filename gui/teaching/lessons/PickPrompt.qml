@@ -52,7 +52,7 @@ Item {
         font.pixelSize: root.textSize
         placeholderText: qsTr("Type a number")
         inputMethodHints: Qt.ImhDigitsOnly
-        validator: RegularExpressionValidator { regularExpression: /[0-9０-９]{0,9}/ }
+        validator: RegularExpressionValidator { regularExpression: /[-.0-9０-９]{0,9}/ }
         onTextEdited: root.question.pickValue(text)
         onAccepted: root.lessons.reveal()
         // A clicker's arrow keys must still reach the lesson.

@@ -3,6 +3,7 @@
 
 #include "gui/teaching/lessons/lesson_player.h"
 
+#include "cluster/lesson/directed_task.h"
 #include "cluster/lesson/etcd_support.h"
 #include "cluster/lesson/library.h"
 #include "cluster/lesson/pick.h"
@@ -43,12 +44,14 @@ LessonPlayer::LessonPlayer(Session& session, Session::Clock clock, std::unique_p
         publish();
     });
     m_session.actions()->setObjection(this, [this](const control::Action* action) { return whyNoAction(action); });
+    m_session.actions()->setCommandObjection([this](const QString& line) { return whyNoCommand(line); });
     m_session.selection()->setPicker(
         [this](observe::NodeId node, const observe::Subject& subject) { return takeAsAnswer(node, subject); });
 }
 
 LessonPlayer::~LessonPlayer() {
     m_session.actions()->setObjection(this, {});
+    m_session.actions()->setCommandObjection({});
     m_session.selection()->setPicker({});
     m_runner.reset();
     m_worker.waitForDone();
@@ -221,6 +224,7 @@ void LessonPlayer::addCaption() {
     lesson::Run& run = m_runner->run();
     const observe::TimeNs edgeNs = m_session.player()->edgeNs();
     m_playback.captions.add(run, m_playback.stepStartNs, edgeNs, m_view.disc());
+    if (run.current().done) m_view.beginStep(run.view());  // closes the card of a message that the task delivered
     if (!run.current().replay) m_view.select(run.view());
     if (m_runner->resuming()) return;
     if (m_catalog.fewerStops() && m_playback.captions.mergeWithNext(run)) {
@@ -357,6 +361,15 @@ QString LessonPlayer::whyNoAction(const control::Action* action) const {
     if (!run.allows(action))
         return tr("This step needs another action: %1").arg(lessonText(run.action(), m_catalog.language()));
     return {};
+}
+
+// Later steps count on exactly the writes that a directed task asks for.
+QString LessonPlayer::whyNoCommand(const QString& line) const {
+    if (state() != Task || !m_runner->run().current().isDirected()) return {};
+    const lesson::Run& run = m_runner->run();
+    if (!run.current().typed) return tr("This step needs another action: %1").arg(action());
+    if (lesson::isSameCommandLine(line.toStdString(), run.action().en)) return {};
+    return tr("That was not run. This step needs: %1").arg(action());
 }
 
 bool LessonPlayer::takeAsAnswer(observe::NodeId node, const observe::Subject& subject) {

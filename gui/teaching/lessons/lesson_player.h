@@ -59,8 +59,9 @@ class LessonPlayer : public QObject {
     Q_PROPERTY(QString caption READ caption NOTIFY captionChanged)
     Q_PROPERTY(QStringList terms READ terms NOTIFY captionChanged)  // the new terms in the caption
     Q_PROPERTY(QString hint READ hint NOTIFY captionChanged)
-    Q_PROPERTY(bool announcing READ announcing NOTIFY captionChanged)  // the caption says what is being done now
-    Q_PROPERTY(bool waiting READ waiting NOTIFY captionChanged)        // an unannounced step takes noticeably long
+    Q_PROPERTY(bool announcing READ announcing NOTIFY captionChanged)    // the caption says what is being done now
+    Q_PROPERTY(bool awaitsStart READ awaitsStart NOTIFY captionChanged)  // the announced step waits for Next
+    Q_PROPERTY(bool waiting READ waiting NOTIFY captionChanged)          // an unannounced step takes noticeably long
 
     Q_PROPERTY(int looks READ looks NOTIFY displayChanged)                              // see StageItem::looks
     Q_PROPERTY(QStringList mentionedValues READ mentionedValues NOTIFY displayChanged)  // see CaptionHistory
@@ -141,6 +142,7 @@ public:
     QStringList terms() const { return m_shown.caption.terms; }
     QString hint() const { return m_shown.caption.hint; }
     bool announcing() const { return m_shown.caption.announcing; }
+    bool awaitsStart() const { return m_shown.caption.awaitsStart; }
     bool waiting() const { return m_shown.caption.waiting; }
     Looks looks() const { return m_shown.display.looks; }
     QStringList mentionedValues() const { return m_shown.display.mentionedValues; }
@@ -197,7 +199,7 @@ private:
             QString text, hint;
             base::LocalizedText shared;  // the text for a live class, without prompts and errors
             QStringList terms;
-            bool announcing = false, waiting = false;
+            bool announcing = false, awaitsStart = false, waiting = false;
             bool operator==(const Caption&) const = default;
         } caption;
         struct Display {
@@ -248,6 +250,7 @@ private:
     void queueNext();
     bool skipConfirmed();
     QString whyNoAction(const control::Action* action) const;
+    QString whyNoCommand(const QString& line) const;
     bool takeAsAnswer(observe::NodeId node, const observe::Subject& subject);
 
     // These are in lesson_player_state.cpp.

@@ -76,6 +76,7 @@ LessonPlayer::Snapshot::Caption LessonPlayer::currentCaption() const {
     const CaptionHistory::Entry* const entry = m_playback.captions.shown();
     Snapshot::Caption out;
     out.announcing = now == Running && run.isAnnouncing();
+    out.awaitsStart = out.announcing && run.isStoppedAtAnnouncement();
     out.waiting = now == Running && !out.announcing && m_clock() - m_playback.stateSinceNs > kNoticeableWaitNs;
     if (now == Task || now == Failed || out.announcing) {
         out.text = lessonText(run.text(), language);
@@ -84,7 +85,9 @@ LessonPlayer::Snapshot::Caption LessonPlayer::currentCaption() const {
     } else if (now == Running && run.current().done && run.phase() != Phase::starting) {
         out.text = tr("Let’s see what happens.");
     } else if ((now == Asking || now == Running) && questionHidesCaption(run, entry)) {
-        out.text = now == Asking ? tr("What do you think? Choose an answer.") : tr("Let’s see what happens.");
+        out.text = now != Asking                              ? tr("Let’s see what happens.")
+                   : run.current().pick == lesson::Pick::none ? tr("What do you think? Choose an answer.")
+                                                              : tr("What do you think?");
     } else if (now == Finished && entry && run.lesson().steps[entry->step].review) {
         out.text = tr("That’s the end of this lesson.");  // the last explanation does not describe the stage
     } else if (now == Resuming || !entry) {

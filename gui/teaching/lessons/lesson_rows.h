@@ -102,7 +102,8 @@ struct ResultRow {
     Q_PROPERTY(QString question MEMBER question CONSTANT)
     Q_PROPERTY(QString chosenLetter MEMBER chosenLetter CONSTANT)  // empty if the question was skipped
     Q_PROPERTY(QString correctLetter MEMBER correctLetter CONSTANT)
-    Q_PROPERTY(QString pickedText MEMBER pickedText CONSTANT)  // only for a question that is answered on the picture
+    Q_PROPERTY(bool picks MEMBER picks CONSTANT)  // the question is answered on the picture, or with a number
+    Q_PROPERTY(QString pickedText MEMBER pickedText CONSTANT)
     Q_PROPERTY(QString correctText MEMBER correctText CONSTANT)
     Q_PROPERTY(bool correct MEMBER correct CONSTANT)
     Q_PROPERTY(bool voted MEMBER voted CONSTANT)    // the chosen answer won a vote, or the vote was tied
@@ -111,6 +112,7 @@ struct ResultRow {
 public:
     QString question, chosenLetter, correctLetter, correctText;
     bool correct = false, review = false, voted = false;
+    bool picks = false;
     QString pickedText{};
     friend bool operator==(const ResultRow&, const ResultRow&) = default;
 };

@@ -7,6 +7,7 @@
 #include "gui/teaching/lessons/schedule_looks.h"
 
 #include <algorithm>
+#include <map>
 #include <utility>
 
 namespace raftarium::gui {
@@ -30,7 +31,8 @@ void LessonView::reset() {
 
 void LessonView::beginStep(const lesson::View& view) {
     if (!view.disc.empty()) m_disc = view.disc;
-    if (m_selected.entry != 0 && view.entry == 0) m_session.selection()->clear();
+    const bool showsMessage = std::holds_alternative<telemetry::MessageKey>(m_session.selection()->subject());
+    if (showsMessage || (m_selected.entry != 0 && view.entry == 0)) m_session.selection()->clear();
     m_selected = {};
     select(view);
 }
@@ -51,11 +53,13 @@ void LessonView::selectIn(const observe::ClusterState& state, const lesson::View
     if (!view.select.empty() && view.select != m_selected.select)
         m_session.roster()->select(QString::fromStdString(view.select));
     if (view.entry != 0 && view.entry != m_selected.entry) {
-        std::uint64_t term = 0;
+        // If the logs differ there, the entry that most of them have is meant, or else the newest.
+        std::map<std::uint64_t, int> copies;
+        std::pair<int, std::uint64_t> best;
         for (const auto& [id, node] : state.nodes)
             if (const auto* entry = node.log.find(static_cast<std::uint64_t>(view.entry)))
-                term = std::max(term, entry->term);
-        m_session.selection()->selectEntry(view.entry, static_cast<qint64>(term));
+                best = std::max(best, std::pair(++copies[entry->term], entry->term));
+        m_session.selection()->selectEntry(view.entry, static_cast<qint64>(best.second));
     }
     m_selected = view;
 }

@@ -8,6 +8,8 @@
 #include "gui/teaching/lessons/answer_sheet.h"
 #include "gui/teaching/lessons/lesson_text.h"
 
+#include <QLocale>
+
 #include <algorithm>
 #include <utility>
 
@@ -82,8 +84,8 @@ void QuestionModel::pickValue(const QString& value) {
     if (!shownMark() || shownMark()->actual) return;
     // An input method may send full-width digits.
     bool isNumber = false;
-    const qlonglong number = value.normalized(QString::NormalizationForm_KC).trimmed().toLongLong(&isNumber);
-    m_run->pick((isNumber ? QString::number(number) : value).toStdString());
+    const double number = value.normalized(QString::NormalizationForm_KC).trimmed().toDouble(&isNumber);
+    m_run->pick((isNumber ? QString::number(number, 'f', QLocale::FloatingPointShortest) : value).toStdString());
     publish();
 }
 
@@ -151,7 +153,8 @@ QList<ResultRow> QuestionModel::readResults() const {
         rows.append({lessonText(mark.question, m_language), letterOf(mark.chosen), letterOf(mark.actual),
                      mark.actual ? lessonText(mark.choices[*mark.actual], m_language) : QString(), mark.right(),
                      step.review, mark.chosen ? isChosenByClass(mark) : hasVotes(mark)});
-        if (step.pick != lesson::Pick::none) rows.back().pickedText = lessonText(chosenText(step, mark), m_language);
+        rows.back().picks = step.pick != lesson::Pick::none;
+        if (rows.back().picks) rows.back().pickedText = lessonText(chosenText(step, mark), m_language);
     }
     return rows;
 }

@@ -279,10 +279,9 @@ void MatrixLabeler::conflict(std::size_t place) {
     const std::uint64_t last = row.node->log.lastIndex;
     const QString said =
         row.conflictFrom == last
-            ? QCoreApplication::translate("raftarium::gui::MatrixItem", "entry %1 conflicts and will be overwritten")
+            ? QCoreApplication::translate("raftarium::gui::MatrixItem", "entry %1 conflicts with the leader’s log")
                   .arg(last)
-            : QCoreApplication::translate("raftarium::gui::MatrixItem",
-                                          "entries %1–%2 conflict and will be overwritten")
+            : QCoreApplication::translate("raftarium::gui::MatrixItem", "entries %1–%2 conflict with the leader’s log")
                   .arg(number(row.conflictFrom), number(last));
     const qreal below = layout.cellTop + layout.cellHeight + layout.unit;
     if (layout.rowHeight - below < small * 1.1) return;

@@ -35,7 +35,7 @@ private slots:
 
     void showsConflictsDuringAPartition() {
         const DrawnView drawn(*m_view, m_scene.inputAt(14.5, kProjectorStage));
-        QCOMPARE(drawn.texts().filter(QStringLiteral("will be overwritten")).size(), 2);
+        QCOMPARE(drawn.texts().filter(QStringLiteral("with the leader’s log")).size(), 2);
         QVERIFY(drawn.texts().contains(QStringLiteral("conflicting")));
     }
 

@@ -300,6 +300,9 @@ void Actions::healEverything(bool startsNodes) {
         std::vector<control::Action> actions{control::HealAll{}};
         for (const control::NodeStatus& node : status.nodes)
             if (!node.disk.none()) actions.emplace_back(control::HealDisk{node.spec.name});
+        for (const control::NodeStatus& node : status.nodes)
+            if (startsNodes && node.process == observe::ProcessState::paused)
+                actions.emplace_back(control::ResumeNode{node.spec.name});
         const auto isDown = [](const control::NodeStatus& node) {
             return node.process == observe::ProcessState::stopped;
         };

@@ -58,6 +58,12 @@ public:
     // Each `owner` has one; null takes it back. Its argument is null for a client's request.
     using Objection = std::function<QString(const control::Action*)>;
     void setObjection(const QObject* owner, Objection objection) { m_objections[owner] = std::move(objection); }
+    // The same for a line in the console, whose effect is unknown.
+    using CommandObjection = std::function<QString(const QString& line)>;
+    void setCommandObjection(CommandObjection objection) { m_commandObjection = std::move(objection); }
+    QString whyNoCommand(const QString& line) const {
+        return m_commandObjection ? m_commandObjection(line) : QString();
+    }
     struct Rewinder {  // see RewindControl
         std::function<bool()> busy, runsSoon, continuesFromHere;
         std::function<void(std::function<void()> perform)> continueFromHere;
@@ -173,6 +179,7 @@ private:
     bool m_both = false;
     std::function<void()> m_pending;                   // until confirmPast()
     std::map<const QObject*, Objection> m_objections;  // each may be null
+    CommandObjection m_commandObjection;
     QThreadPool m_workers;
     int m_running = 0;
 };
