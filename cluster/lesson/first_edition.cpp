@@ -17,7 +17,7 @@ constexpr auto kFirstEdition = std::to_array<EarlierLesson>({
      "- 7a359e 0664d8 645dba d0d7e3 5e1b77 537c6d?4dd711 92d1b1?ceeff4 - db67ff ccd52b?b17588 1d3b1f?5582d6 "
      "16d94c?58fe2b"},
     {"damaged-copy", "", "", "damaged-copy",
-     "- 7e2022 1180b4 344378?ae71e4 1322af 7c4d0c?3260c1 c38c20 c38c20 4b340a?94e597 f10eee?95c3c4 "
+     "- 7e2022 1180b4 344378?ae71e4 086b17 7c4d0c?3260c1 c38c20 c38c20 4b340a?94e597 f10eee?95c3c4 "
      "c76c56?a51ed6"},
     {"disaster", "", "", "disaster",
      "- 8ca27a ddc202?83fb79 af1a76 b3c552?578e9d 9a18d9 0c5abe 869115 9c4a6b?d94c7e fc1b06?a1546b "
@@ -25,22 +25,22 @@ constexpr auto kFirstEdition = std::to_array<EarlierLesson>({
     {"election", "", "", "election",
      "4968cd 33a54c?53987b a20fd0 19b019?71eca3 0cbeca 0331dc?62907f 711f08?782d64 3d3f7f?91111d"},
     {"figure-8", "", "", "figure-8",
-     "- bb2d74 13d5d4?0739f8 baa094?430d88 0290d6?74cf40 8f0bf4 c9ff79?09e0fc 16a8b3?900c33 fe268b?2978fb"},
+     "- bb2d74 13d5d4?0739f8 baa094?430d88 4cb154?74cf40 8f0bf4 c9ff79?09e0fc 16a8b3?900c33 fe268b?2978fb"},
     {"figure-8-broken", "", "", "figure-8-broken",
      "74584c eca96e 6f6be9 28653e?a2e748 711f02 3948ac?09bcbe a291dd?b373a4 26ded3?387775 09dfc0?109840"},
     {"find-a-key", "", "", "find-a-key",
      "- 9d880b 146585 39af5c?194c23 639ac5?34b519 d5e3fc 7c7615 6c429d?e5734b 532b77?9824b9 080cc5?3e44b6"},
     {"follower-returns", "", "", "follower-returns",
-     "- 703049 34a207?f1e5fa 22e06e?f7ec06 45c305 - 64bc1a?e97e1d 96fe52?1db3e1 4a6c56?949cb9"},
+     "- 703049 34a207?f1e5fa bd8fa3?f7ec06 45c305 - 64bc1a?e97e1d 96fe52?1db3e1 4a6c56?949cb9"},
     {"guarantees", "", "", "guarantees",
-     "2a2cc2 b4341d?9d8ebd - 217b8a?034364 b14fc0 318f27?5c0584 86d4f0 3cf529 bf351c?f2a489 86882f?8e3b31 "
+     "2a2cc2 7ede75?9d8ebd - 217b8a?034364 b14fc0 318f27?5c0584 86d4f0 3cf529 bf351c?f2a489 86882f?8e3b31 "
      "d15df4?3d28b8"},
     {"https", "", "", "https",
      "- 6af28a c12c39 e8e88d?9f8594 3892e7?b5c15d 50308a 34428c?99f2c0 f8efa3?7cd8bf 5a785e?5a53eb"},
     {"last-survivor", "6.6", "", "disaster",
      "- b3c552 b3c552 9a18d9?19bec8 ef8ebf?7c459d 869115 32329f?301415 9c4a6b?31418c fc1b06?8045fc"},
     {"leader-dies", "", "", "leader-dies",
-     "- 6e9bb3 e41759?256649 81cc6d 953cb5?3b87b2 48fe74 77c65c?a6c39f 0f8b0e?1d40db c5d8da?a3d82b"},
+     "- 6e9bb3 8166e1?256649 81cc6d 953cb5?3b87b2 48fe74 77c65c?a6c39f 0f8b0e?1d40db c5d8da?a3d82b"},
     {"learner", "", "", "learner",
      "- 46f0ce 180b69?d7b7da 88c360 82ab2e 7d0f28?1487e6 7d0f28 ca7857?6a1745 57f5d8?732f91 6e39dc?9b9ff2"},
     {"leases", "", "", "leases",
@@ -48,7 +48,7 @@ constexpr auto kFirstEdition = std::to_array<EarlierLesson>({
     {"lost-write", "", "", "lost-write",
      "d70997 a17891 5f6c9d?4e1d4b e37009 324452?e2bdbf 22c68a?8b5997 176e13?8ed252 9fd3fe?622d26"},
     {"old-term", "2.7", "9", "figure-8",
-     "- bb2d74 13d5d4 13d5d4 0290d6?f67500 73aca2?67a718 baa094?531ace 73aca2 c9ff79?1908b4 16a8b3?be1d8c "
+     "- bb2d74 13d5d4 13d5d4 4cb154?f67500 73aca2?67a718 baa094?531ace 73aca2 c9ff79?1908b4 16a8b3?be1d8c "
      "fe268b?03d528"},
     {"one-at-a-time", "4.2", "", "learner",
      "- 46f0ce 180b69?c95211 acd1f7?496330 acd1f7 7d0f28 6e39dc?a58776 ca7857?f9bc58 6e39dc?916308"},
@@ -96,14 +96,14 @@ constexpr auto kFirstEdition = std::to_array<EarlierLesson>({
      "- 48c2e0 842577 a1d69f?25716c 4dd83d 544ba4?6f6a2b 38b352 e93d98 a22cef?fdf7c0 d4cc26?86330e "
      "b0557d?530fa9"},
     {"watch", "", "", "watch",
-     "- f35d0c 3ce11f 992ec5?af845f 46ef93 19d312 900686 08695d 2dd907 a73ae1?fadd34 cb6bbd 1b5cfc?40675c - "
+     "- f35d0c 3ce11f 992ec5?af845f 46ef93 19d312 900686 08695d 2dd907 9aba93?fadd34 cb6bbd 1b5cfc?40675c - "
      "5cf6f9 - 731331 2fe58f?13326c bd20f3?23e960 c5eeda?b53dc9"},
     {"why-agree", "", "", "why-agree",
      "- 82dd14 8fdbc7?072733 d41da1 d41da1 329763 d6bc56?d7240b b5f17e b5f17e 5c08fd?75db3e ba8dcf "
      "c237e3?a72e89 222c2e?52ada7 77ad0f?ac59e4"},
     {"write-ahead-log", "", "", "write-ahead-log",
      "- f78e31 90a4ea 1ce7be 6373b6 02d13c eb25ed 9c1075?ee1e57 b065e6 0f7e6c f76b50 996135 760a64 "
-     "e3737b?04b904 e2c4f5 7e36f7 635cc1 30e968?752446 27c959?d82e99 9536dd?ce26b0"},
+     "597c3a?04b904 e2c4f5 7e36f7 635cc1 30e968?752446 27c959?d82e99 9536dd?ce26b0"},
 });
 
 }  // namespace

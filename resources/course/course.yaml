@@ -115,7 +115,7 @@ lessons:
     thumbnail: "node L2 30 36 13; node F2 130 36 13; arrow 52 36 112 36; icon snapshot 80 36 12; cells 44 73 ---22"
   - name: learner
     summary: {en: "Grow and shrink a running cluster", zh_CN: "给运行中的集群扩容和缩容"}
-    keywords: {en: "learner, membership, scale, reconfiguration, ConfChange, membership change, joint consensus", zh_CN: "学习者, 成员变更, 扩容, 缩容, 联合共识, 配置变更"}
+    keywords: {en: "learner, membership, scale, reconfiguration, ConfChange, membership change, joint consensus, one member at a time", zh_CN: "学习者, 成员变更, 扩容, 缩容, 联合共识, 配置变更, 一次只变更一个成员"}
     thumbnail: "ring 58 L2 F2 F2; node N2 132 30 12; send append 1 4; text 132 60 20 +1"
   - name: by-hand
     summary: {en: "What each of etcd’s startup flags means", zh_CN: "etcd 的各个启动参数是什么意思"}

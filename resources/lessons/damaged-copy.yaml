@@ -45,8 +45,8 @@ steps:
     point: ["client Alice", "at {bad} entry put price = 200"]
   - wait: "alarms > 0"
     say:
-      en: "The leader compares the stores’ hashes, and has raised the CORRUPT alarm. We turned that check on; in etcd, it is off by default."
-      zh_CN: "领导者比较了各个存储的哈希，发出了 CORRUPT 告警。这项检查是我们打开的，etcd 默认不做。"
+      en: "{bad}’s store differs from the leader’s, so the CORRUPT alarm is on. We enabled the hash check that finds this; by default, etcd doesn’t."
+      zh_CN: "{bad} 的存储与领导者的不同，于是出现了 CORRUPT 告警。发现它的哈希检查是我们打开的，etcd 默认不做。"
     header: [leader]
     term: {en: "alarm", zh_CN: "告警"}
     point: ["alarms", "at {leader} stored price", "at {bad} stored price"]

@@ -142,8 +142,8 @@ steps:
     within: 90s
     hold: timers
     say:
-      en: "{b} and {c} voted for {d}, because its last entry has a higher term. x = old was in conflict with {d}’s log, so it was overwritten."
-      zh_CN: "{d} 的最后一个条目任期更高，所以 {b} 和 {c} 都投给了它。x = old 与 {d} 的日志冲突，于是被覆盖了。"
+      en: "{d} won: even {b} voted for it, because its last entry has a higher term. x = old was in conflict with {d}’s log, so {b} has lost it."
+      zh_CN: "{d} 当选了：它的最后一个条目任期更高，所以连 {b} 也投给了它。x = old 与 {d} 的日志冲突，于是 {b} 上的那份被覆盖了。"
     term: {en: "conflict", zh_CN: "冲突"}
     show: {picture: logs, entry: "place"}
     point: ["log {b}", "at {b} comparison"]

@@ -54,8 +54,8 @@ steps:
     done: "process(away) == 'running'"
     wait: "process(away) == 'running' and entry(away, 'put a = 4') > 0 and calm"
     say:
-      en: "{boss} remembered {away}’s match index, {end}, and sent only the entries after it. {away} accepted them."
-      zh_CN: "{boss} 记得 {away} 的匹配索引是 {end}，所以只发了它后面的条目。{away} 接受了。"
+      en: "A leader sends only what comes after a follower’s match index. {away} has accepted the entries from index {end + 1} on."
+      zh_CN: "领导者只发送跟随者的匹配索引之后的条目。{away} 已经接受了从索引 {end + 1} 开始的条目。"
     point: ["at {away} entry put a = 2", "at {away} message append-accepted to {boss}"]
   - remember: {mark: "revision", slow: "follower(2)"}
     task:

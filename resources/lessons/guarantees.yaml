@@ -31,8 +31,8 @@ steps:
     do: ["campaign {a}", "campaign {b}"]
     wait: "leader != '' and calm"
     say:
-      en: "Election safety: each term has at most one leader. Each candidate voted for itself, so no one won until {leader} did, in term {term(leader)}."
-      zh_CN: "选举安全性：一个任期最多有一个领导者。两个候选人都投了自己，谁也没当选；直到任期 {term(leader)}，{leader} 才赢得选举。"
+      en: "Election safety: each term has at most one leader. A tie has no winner, and leads to another term. Here, {leader} won term {term(leader)}."
+      zh_CN: "选举安全性：一个任期最多有一个领导者。平票时没有人当选，只能再选一个任期。这里 {leader} 赢得了任期 {term(leader)}。"
     header: [term, leader]
     term: {en: "Election safety", zh_CN: "选举安全性"}
     point: ["tally", "node {leader}"]

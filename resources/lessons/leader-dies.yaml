@@ -55,8 +55,8 @@ steps:
     wait: "process(boss) == 'stopped' and leader != '' and entry(leader, 'put x = 5') > 0"
     hold: timers
     say:
-      en: "{b} timed out first, but {leader} wins, because it has x = 5. A node only votes for a candidate whose log is at least as up to date as its own."
-      zh_CN: "{b} 先超时，当选的却是 {leader}，因为它有 x = 5：候选人的日志至少要和自己的一样新，节点才投票给它。"
+      en: "{leader} wins, because it has x = 5. Timing out first isn’t enough: a candidate’s log must be at least as up to date as its voter’s."
+      zh_CN: "{leader} 当选了，因为它有 x = 5。光先超时还不够：候选人的日志至少要和投票者的一样新。"
     term: {en: "up to date", zh_CN: "一样新"}
     show: {picture: ring}
     point: ["at {b} comparison", "at {leader} entry put x = 5"]
@@ -83,10 +83,10 @@ steps:
     wait: "leader(b) == a and last(b) == known"
     hold: timers
     say:
-      en: "{b} rejected the append, because a log never has gaps. Its rejection says where its own log ends."
-      zh_CN: "{b} 拒绝了这条追加消息，因为日志不能有空位。它在拒绝消息里说明了自己的日志到哪里为止。"
+      en: "{b} rejected the append, because a log never has gaps. Its own log is unchanged."
+      zh_CN: "{b} 拒绝了这条追加消息，因为日志不能有空位。它自己的日志没有变。"
     point: ["at {b} message append-rejected to {a}", "log {b}"]
-  - ask: {en: "{a} gets the rejection, and backs up. With which entry will its next append start?", zh_CN: "{a} 收到拒绝后会回退。它的下一条追加消息从哪个条目开始？"}
+  - ask: {en: "The rejection says where {b}’s log ends, so {a} backs up. With which entry will its next append start?", zh_CN: "拒绝消息说明了 {b} 的日志到哪里为止，于是 {a} 回退。它的下一条追加消息从哪个条目开始？"}
     pick: entry
     choices:
       - {value: "{known - 1}"}

@@ -137,8 +137,8 @@ steps:
     do: ["at {node} read jobs", "at {node} await jobs 2000 as all_events"]
     wait: "watchers(node, 'victim') + watchers(node, 'unsynced') + queued(node) + blocked(node) == 0"
     say:
-      en: "The queue has drained, and no event was lost. The queued events went first, and then the node read the rest from its store."
-      zh_CN: "队列排空了，事件一个也没丢。节点先发出队列里的事件，再从存储中读出其余的事件。"
+      en: "The watcher has caught up, and Carol has all 2,000 events. What doesn’t fit in a queue is read again from the store."
+      zh_CN: "watcher 追上了，Carol 收到了全部 2000 个事件。队列放不下的事件，节点会再从存储里读出来。"
     show: {layers: [synced, victim, queues], accent: queues}
     point: ["layer queues", "client Carol"]
   - remember: {boundary: "revision(node)"}

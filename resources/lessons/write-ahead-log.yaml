@@ -141,8 +141,8 @@ steps:
     done: "stopped == 3"
     wait: "stopped == 3"
     say:
-      en: "kill -9 ends the process, not the machine. The operating system still has y = 6, but z = 7 never left the process and is gone."
-      zh_CN: "kill -9 结束的是进程，不是机器。y = 6 还在操作系统手里；z = 7 从未离开进程，所以丢了。"
+      en: "kill -9 ends the process, not the machine. y = 6 was already written to the file, so it survives. z = 7 wasn’t, and is gone."
+      zh_CN: "kill -9 结束的是进程，不是机器。y = 6 已经写进文件，所以还在；z = 7 还没写，所以丢了。"
     point: ["entry put y = 6"]
   - say:
       en: "y = 6 is in the page cache, the operating system’s memory for file data. A power failure would erase it, so nodes acknowledge only after fsync."

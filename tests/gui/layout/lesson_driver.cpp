@@ -3,6 +3,7 @@
 
 #include "tests/gui/layout/lesson_driver.h"
 
+#include "gui/app/content/second_cluster.h"
 #include "gui/session/models/time/frame_pulse.h"
 #include "gui/teaching/lessons/lesson_player.h"
 
@@ -17,7 +18,8 @@ namespace raftarium::test {
 using gui::LessonPlayer;
 
 LessonDriver::LessonDriver(QQuickWindow& window)
-    : m_lessons(*window.property("lessons").value<LessonPlayer*>()),
+    : m_window(window),
+      m_lessons(*window.property("lessons").value<LessonPlayer*>()),
       m_session(*window.property("session").value<gui::Session*>()) {
     for (gui::FramePulse* pulse : window.findChildren<gui::FramePulse*>()) pulse->setSession(nullptr);
 }
@@ -44,10 +46,14 @@ bool LessonDriver::runUntil(const std::function<bool()>& condition) {
 
 // The playhead trails the events that ended the step, unless the step has paused it.
 bool LessonDriver::catchUp() {
-    const gui::Player& player = *m_session.player();
-    const observe::TimeNs lastEventNs = m_session.history().endNs();
-    m_session.advance(1);
-    return runUntil([&] { return !player.following() || player.atNs() >= lastEventNs; });
+    const auto catchesUp = [this](gui::Session& session) {
+        const gui::Player& player = *session.player();
+        const observe::TimeNs lastEventNs = session.history().endNs();
+        session.advance(1);
+        return runUntil([&] { return !player.following() || player.atNs() >= lastEventNs; });
+    };
+    const auto* const second = m_window.property("second").value<gui::SecondCluster*>();
+    return catchesUp(m_session) && (second == nullptr || second->session() == nullptr || catchesUp(*second->session()));
 }
 
 bool LessonDriver::rest(int ms) {

@@ -45,6 +45,7 @@ private:
     QString describeFailure(const QString& reason) const;
     QString checkAnswers(int firstStep) const;
 
+    QQuickWindow& m_window;
     gui::LessonPlayer& m_lessons;
     gui::Session& m_session;
     int m_restMs = 0;
