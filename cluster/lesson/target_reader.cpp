@@ -48,8 +48,9 @@ base::Result<observe::Target> parseTarget(std::string text) {
     }
     target.kind = *kind;
     // Accept "x=5" for "x = 5", and an entry as its log cell shows it, without "put".
-    if (const std::size_t at = text.find('=');
-        at != std::string::npos && (target.kind == observe::TargetKind::entry || target.kind == observe::TargetKind::trail || target.kind == observe::TargetKind::key)) {
+    if (const std::size_t at = text.find('='); at != std::string::npos && (target.kind == observe::TargetKind::entry ||
+                                                                           target.kind == observe::TargetKind::trail ||
+                                                                           target.kind == observe::TargetKind::key)) {
         if (!absl::StrContains(text, " = ")) text.replace(at, 1, " = ");
         absl::RemoveExtraAsciiWhitespace(&text);
         if (target.kind != observe::TargetKind::key && !text.starts_with("put ")) text.insert(0, "put ");
@@ -67,8 +68,8 @@ std::string targetProblem(const observe::Target& target, const std::string& view
         !(target.node[0] == 'n' && absl::ascii_isdigit(static_cast<unsigned char>(target.node.back()))))
         return "name the node as n1, or with a placeholder such as {leader}";
     for (const char* name : control::kClientNames)
-        if ((target.kind == observe::TargetKind::client || target.kind == observe::TargetKind::connection) && target.name != name &&
-            absl::EqualsIgnoreCase(target.name, name))
+        if ((target.kind == observe::TargetKind::client || target.kind == observe::TargetKind::connection) &&
+            target.name != name && absl::EqualsIgnoreCase(target.name, name))
             return std::string("the client's name is spelled ") + name;
     const auto layers = observe::layersOfView(view);
     const bool needsStorage = target.kind == observe::TargetKind::layer || target.kind == observe::TargetKind::key;

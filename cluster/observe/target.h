@@ -13,7 +13,35 @@
 
 namespace raftarium::observe {
 
-enum class TargetKind : std::uint8_t { node, log, votes, entry, key, layer, client, message, members, alarms, tally, comparison, terms, match, links, timers, trail, action, checks, connection, file, stored, flags, certificate, privateKey, user, auth };
+enum class TargetKind : std::uint8_t {
+    node,
+    log,
+    votes,
+    entry,
+    key,
+    layer,
+    client,
+    message,
+    members,
+    alarms,
+    tally,
+    comparison,
+    terms,
+    match,
+    links,
+    timers,
+    trail,
+    action,
+    checks,
+    connection,
+    file,
+    stored,
+    flags,
+    certificate,
+    privateKey,
+    user,
+    auth
+};
 
 struct TargetSyntax {
     std::string_view name, usage;
@@ -75,7 +103,8 @@ struct Target {
 
     // Returns the form that lesson files use, such as "at n2 entry put x = 5".
     std::string text() const {
-        return (node.empty() ? "" : "at " + node + " ") + std::string(syntaxOf(kind).name) + (name.empty() ? "" : " " + name);
+        return (node.empty() ? "" : "at " + node + " ") + std::string(syntaxOf(kind).name) +
+               (name.empty() ? "" : " " + name);
     }
     // A target may give only the first words of a name: "put x" matches "put x = 5".
     bool matchesName(const std::string& fullName) const {

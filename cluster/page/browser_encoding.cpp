@@ -39,7 +39,8 @@ ordered_json viewJson(const observe::ViewChoice& choice) {
     for (const std::string& key : choice.keys) keys.push_back(base::byteText(key));
     auto targets = ordered_json::array();
     for (const observe::Target& target : choice.targets) {
-        auto& fields = targets.emplace_back(ordered_json::array({observe::syntaxOf(target.kind).name, target.node, target.name}));
+        auto& fields =
+            targets.emplace_back(ordered_json::array({observe::syntaxOf(target.kind).name, target.node, target.name}));
         for (const std::string& fact : target.facts) fields.push_back(fact);
     }
     return {{"view", choice.view},     {"node", choice.node}, {"layers", choice.layers},

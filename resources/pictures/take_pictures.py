@@ -101,7 +101,7 @@ def wal(stage: Stage, _: Path) -> None:
 
 def watch(stage: Stage, _: Path) -> None:
     for language, suffix in LANGUAGES.items():
-        stage.screenshot(FOLDER / f"watch{suffix}.png", "--lesson", "watch", "--step", "9", "--at", "4", *look(language))
+        stage.screenshot(FOLDER / f"watch{suffix}.png", "--lesson", "watch", "--step", "10", "--at", "4", *look(language))
 
 
 def postmortem(stage: Stage, etcd: Path) -> None:

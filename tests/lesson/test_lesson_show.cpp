@@ -130,7 +130,8 @@ private slots:
         run.update(modelCluster(), 2);
         QVERIFY(run.viewChoice().targets.empty());
         auto targets = std::get<ReadTargets>(run.takeCommand().value_or(Command(ReadTargets{})).body).targets;
-        QCOMPARE(targets, (std::vector<observe::Target>{{observe::TargetKind::node, "n1"}, {observe::TargetKind::stored, "n1", "k2"}}));
+        QCOMPARE(targets, (std::vector<observe::Target>{{observe::TargetKind::node, "n1"},
+                                                        {observe::TargetKind::stored, "n1", "k2"}}));
         targets.back().facts = {"k2 = 5"};
         run.finishCommand({{}, {}, 0, targets});
         run.update(modelCluster(), 3);
@@ -142,7 +143,8 @@ private slots:
     void anEntryMayBeWrittenAsItsCellShowsIt() {
         const auto lesson = parse("- {say: a, point: [entry put x = 5, entry x = 5, entry put x=5, entry x =5]}");
         QVERIFY(lesson.ok());
-        QCOMPARE(lesson->steps.front().targets, std::vector<observe::Target>(4, {observe::TargetKind::entry, "", "put x = 5"}));
+        QCOMPARE(lesson->steps.front().targets,
+                 std::vector<observe::Target>(4, {observe::TargetKind::entry, "", "put x = 5"}));
     }
 
     void timersAreHeldAgainAfterACommandReleasedThem() {

@@ -29,7 +29,8 @@ struct ViewCanvas {
         std::string name(change.key.view());
         name.append(change.deleted ? " deleted" : " = ").append(change.value.view());
         addLandmark(input.options, output,
-                    {observe::TargetKind::key, rect, input.selectedNode, std::move(name), static_cast<std::uint64_t>(revision)});
+                    {observe::TargetKind::key, rect, input.selectedNode, std::move(name),
+                     static_cast<std::uint64_t>(revision)});
     }
     // Makes an area clickable, and outlines it if its subject is selected. `em` is the size of the text nearby.
     void addHitArea(HitArea area, qreal em) const {

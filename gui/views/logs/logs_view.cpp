@@ -153,12 +153,14 @@ void addRowLandmarks(const ViewInput& input, const MatrixFrame& frame, std::size
     const MatrixRow& row = frame.view.rows[place];
     const MatrixLayout& layout = frame.layout;
     const qreal u = layout.unit;
-    addLandmark(
-        input.options, output,
-        {observe::TargetKind::node, {12 * u, frame.rowTops[place] + 4 * u, layout.names - 24 * u, layout.rowHeight - 8 * u}, row.id});
+    addLandmark(input.options, output,
+                {observe::TargetKind::node,
+                 {12 * u, frame.rowTops[place] + 4 * u, layout.names - 24 * u, layout.rowHeight - 8 * u},
+                 row.id});
     if (!hasFacet(row.node, observe::Facet::log) || frame.columns.empty()) return;
     addLandmark(input.options, output,
-                {observe::TargetKind::log, frame.cell(place, frame.columns.front()) | frame.cell(place, frame.columns.back()), row.id});
+                {observe::TargetKind::log,
+                 frame.cell(place, frame.columns.front()) | frame.cell(place, frame.columns.back()), row.id});
     // A narrow cell with only a term does not show what the entry is.
     for (const MatrixColumn& column : frame.columns)
         if (column.index != frame.view.foldedIndex && (column.index == frame.atHand || layout.metrics.labelWidth > 0))

@@ -66,7 +66,8 @@ void MatrixFrame::read(const ViewInput& input, MatrixMetrics metrics) {
         if (const auto* entry = std::get_if<observe::EntryRef>(&subject)) selected = *entry;
     pointedIndex = 0;
     for (const observe::Target& target : input.options.targets)
-        if (const observe::LogEntry* entry = target.kind == observe::TargetKind::entry ? targetEntry(input, target) : nullptr)
+        if (const observe::LogEntry* entry =
+                target.kind == observe::TargetKind::entry ? targetEntry(input, target) : nullptr)
             pointedIndex = pointedIndex == 0 ? entry->index : std::min(pointedIndex, entry->index);
     if (input.options.pointsAt(observe::TargetKind::entry) && selected.index != 0)
         pointedIndex = pointedIndex == 0 ? selected.index : std::min(pointedIndex, selected.index);

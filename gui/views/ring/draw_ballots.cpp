@@ -125,8 +125,8 @@ std::vector<Landmark> drawBallots(ShapeList& shapes, const StageFrame& frame) {
         if (const auto first = frame.firstVotes.find(node->id); first != frame.firstVotes.end()) {
             const auto [earlier, later] = halvesForBallots(frame, at, room);
             drawBallot(shapes, frame, at, earlier, {Vote::cast, first->second});
-            votes.push_back(
-                {observe::TargetKind::votes, drawBallot(shapes, frame, at, later, {Vote::castAgain, node->votedFor}), node->id});
+            votes.push_back({observe::TargetKind::votes,
+                             drawBallot(shapes, frame, at, later, {Vote::castAgain, node->votedFor}), node->id});
         } else {
             const Ballot ballot = ballotOf(frame, *node);
             const QRectF rect = drawBallot(shapes, frame, at, room, ballot);

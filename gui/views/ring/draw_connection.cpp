@@ -16,7 +16,9 @@ namespace connection_diagram {
 
 constexpr qreal kBandShare = 0.5;  // of the height, if there are cards below the band
 
-bool isAuthority(const observe::Target& target) { return target.kind == observe::TargetKind::certificate && target.name == "CA"; }
+bool isAuthority(const observe::Target& target) {
+    return target.kind == observe::TargetKind::certificate && target.name == "CA";
+}
 
 // The size is at most `pixels`, and as much smaller as the text needs, down to `minPixels`.
 void writeCentered(ShapeList& shapes, const QRectF& box, const QString& text, Lettering look, int minPixels) {
@@ -127,7 +129,8 @@ void ConnectionDiagram::drawCardLinks(const ViewInput& input, ShapeList& shapes)
         const QPointF owner = centerOf(column);
         const qreal top = column == client ? m_band.bottom() : owner.y();
         shapes.line({owner.x(), top}, {owner.x(), card.rect.center().y()}, 2.5 * input.unit, ink);
-        if (authority == m_cards.end() || target.kind != observe::TargetKind::certificate || target.facts.size() < 2) continue;
+        if (authority == m_cards.end() || target.kind != observe::TargetKind::certificate || target.facts.size() < 2)
+            continue;
         const std::vector<std::string>& signer = targets[authority->index].facts;
         if (signer.empty() || signer.front() != target.facts[1]) continue;
         const qreal y = card.rect.center().y();

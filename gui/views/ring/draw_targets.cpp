@@ -22,7 +22,8 @@ constexpr qreal kLogsWidth = 640;                                     // in unit
 
 // Returns true if the view itself draws targets of this kind.
 bool TargetOverlay::hasLandmark(const observe::Target& target) const {
-    if (target.kind == observe::TargetKind::client || target.kind == observe::TargetKind::votes) return m_host == Host::ring || m_host == Host::sheet;
+    if (target.kind == observe::TargetKind::client || target.kind == observe::TargetKind::votes)
+        return m_host == Host::ring || m_host == Host::sheet;
     return target.kind == observe::TargetKind::entry && m_host != Host::store;
 }
 
@@ -31,7 +32,8 @@ TargetOverlay::TargetOverlay(const ViewInput& input, Host host, qreal footer)
     const std::vector<observe::Target>& targets = input.options.targets;
     if (targets.empty()) return;
     // Log cells are small, so a card repeats an entry that is the subject, if there is room beside the view.
-    const bool repeatsEntries = (host == Host::ring || host == Host::logs) && targets.front().kind == observe::TargetKind::entry;
+    const bool repeatsEntries =
+        (host == Host::ring || host == Host::logs) && targets.front().kind == observe::TargetKind::entry;
     for (std::size_t i = 0; i < targets.size(); ++i)
         if (!hasLandmark(targets[i]) || (repeatsEntries && targets[i].kind == observe::TargetKind::entry))
             if (auto object = shownObject(input, targets[i])) m_objects.push_back({i, std::move(*object)});
@@ -57,7 +59,9 @@ bool TargetOverlay::placeBeside(const ViewInput& input, const QRectF& area, bool
     if (m_host == Host::store || m_host == Host::disk || area.height() < (kMinViewHeight + 2) * m_pixels) return false;
     const ViewOptions& options = input.options;
     const bool needsDetail = !isSubject || m_host == Host::sheet || options.pointsAt(observe::TargetKind::log) ||
-                             options.pointsAt(observe::TargetKind::client) || options.pointsAt(observe::TargetKind::votes) || options.pointsAt(observe::TargetKind::entry);
+                             options.pointsAt(observe::TargetKind::client) ||
+                             options.pointsAt(observe::TargetKind::votes) ||
+                             options.pointsAt(observe::TargetKind::entry);
     const qreal ringWidth = (needsDetail ? kDetailedRingAspect : kPlainRingAspect) *
                             std::min(input.size.height(), kMaxRingHeight * m_pixels);
     const qreal viewWidth = m_host == Host::logs ? kLogsWidth * input.unit : ringWidth;

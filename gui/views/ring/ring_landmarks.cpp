@@ -53,14 +53,16 @@ void RingScene::drawTargets(ViewOutput& output, ShapeList& shapes) const {
     const StageLayout& layout = *m_frame.layout;
     const qreal side = 2 * layout.ringRadius;
     for (std::size_t place = 0; place < m_frame.ids.size(); ++place) {
-        addLandmark(options, output,
-                    {observe::TargetKind::node, centeredRect(layout.places[place].centre, side, side), m_frame.ids[place]});
+        addLandmark(
+            options, output,
+            {observe::TargetKind::node, centeredRect(layout.places[place].centre, side, side), m_frame.ids[place]});
         addLogLandmarks(m_input, m_frame, place, output);
     }
     for (std::size_t i = 0; i < layout.clients.size(); ++i)
         if (const observe::ClientStatus& client = m_frame.clients[i].status;
             layout.clients[i].detail != CardDetail::icon)
-            addLandmark(options, output, {observe::TargetKind::client, layout.clients[i].card, client.node, client.name});
+            addLandmark(options, output,
+                        {observe::TargetKind::client, layout.clients[i].card, client.node, client.name});
     for (const observe::Message& message : m_targetMessages) drawMessagePath(shapes, m_frame, message);
     m_overlay.draw(m_input, 0, output, shapes);
 }

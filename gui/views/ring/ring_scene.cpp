@@ -160,7 +160,8 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
     m_input = input;
     m_targetMessages.clear();
     for (const observe::Target& target : input.options.targets)
-        if (const auto message = target.kind == observe::TargetKind::message ? targetMessage(input, target) : std::nullopt)
+        if (const auto message =
+                target.kind == observe::TargetKind::message ? targetMessage(input, target) : std::nullopt)
             m_targetMessages.push_back(*message);
     m_frame.looks = style.looks;
     m_frame.looks.phone = isNarrow(input);
@@ -196,7 +197,8 @@ void RingScene::updateFrame(const ViewInput& input, const RingStyle& style, cons
     updateValues(input);
     updateElection(input, style);
     // In a lesson, ballots take the place of the logs, so the caption's targets decide between them.
-    if (input.options.pointsAt(observe::TargetKind::entry) || input.options.pointsAt(observe::TargetKind::log) || input.options.pointsAt(observe::TargetKind::client))
+    if (input.options.pointsAt(observe::TargetKind::entry) || input.options.pointsAt(observe::TargetKind::log) ||
+        input.options.pointsAt(observe::TargetKind::client))
         m_frame.looks.ballots = false;
     if (input.options.pointsAt(observe::TargetKind::votes)) m_frame.looks.ballots = true;
     m_frame.heldPlaces = placeHeldMessages(m_frame);
