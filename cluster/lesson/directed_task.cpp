@@ -55,6 +55,11 @@ std::vector<std::string> comparableWords(const std::string& line) {
     return words;
 }
 
+bool onlyReads(const std::vector<std::string>& words) {
+    return (!words.empty() && (words[0] == "get" || words[0] == "help")) ||
+           (words.size() > 1 && words[0] != "put" && words[0] != "del" && (words[1] == "list" || words[1] == "status"));
+}
+
 bool sendsRequest(const Command& command) {
     return command.request() != nullptr || isActionOf<control::Put, control::DeleteKey>(command);
 }
@@ -83,8 +88,9 @@ bool contributesTo(const Command& command, const control::Action* action, const 
            taken.nodeNames() == command.nodeNames();
 }
 
-bool isSameCommandLine(const std::string& a, const std::string& b) {
-    return directed_task::comparableWords(a) == directed_task::comparableWords(b);
+bool mayTypeInstead(const std::string& line, const std::string& wanted) {
+    const auto words = directed_task::comparableWords(line), wantedWords = directed_task::comparableWords(wanted);
+    return words == wantedWords || (directed_task::onlyReads(words) && !directed_task::onlyReads(wantedWords));
 }
 
 bool isDoneAlready(const Command& command, const observe::ClusterState& state) {

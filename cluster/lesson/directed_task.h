@@ -14,7 +14,8 @@ bool contributesTo(const Command& command, const control::Action* action, const 
 // Returns true if the command would stop or start a node that the student has already stopped or started.
 bool isDoneAlready(const Command& command, const observe::ClusterState& state);
 
-// Returns true if two command lines differ only in the program's name, in quotes, or in how their flags are written.
-bool isSameCommandLine(const std::string& a, const std::string& b);
+// Returns true if `line` is `wanted`, apart from the program's name, quotes and the form of its flags. A command that
+// only reads is harmless too, unless it could pass for a wanted read.
+bool mayTypeInstead(const std::string& line, const std::string& wanted);
 
 }  // namespace raftarium::lesson

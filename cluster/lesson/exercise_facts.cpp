@@ -49,6 +49,12 @@ Value latestReadResult(const observe::ClusterState& state, std::span<const Value
     return std::string();
 }
 
+Value latestReadWasSerializable(const observe::ClusterState& state, std::span<const Value> arguments) {
+    return fact_tables::ofMember(state, arguments[0], [](const observe::NodeState& node) {
+        return std::int64_t{node.storage.store->read && node.storage.store->read->serializable};
+    });
+}
+
 const observe::ClientStatus* clientNamed(const observe::ClusterState& state, const Value& name) {
     const auto client = std::ranges::find(state.clients, textOf(name), &observe::ClientStatus::name);
     return client == state.clients.end() ? nullptr : &*client;
@@ -112,6 +118,8 @@ constexpr std::array kExerciseFacts{
     Fact{"read_result", 2, 2, "read_result(NODE, 'x')",
          "'found' or 'absent' if the node's latest read covered the key and no write has followed it", latestReadResult,
          fact_tables::ofNode({observe::Facet::internals}), true},
+    Fact{"read_serializable", 1, 1, "read_serializable(NODE)", "true if the node's latest read was serializable",
+         latestReadWasSerializable, fact_tables::ofNode({observe::Facet::internals}), true},
 };
 
 }  // namespace

@@ -38,7 +38,7 @@ constexpr auto kFirstEdition = std::to_array<EarlierLesson>({
     {"https", "", "", "https",
      "- 6af28a c12c39 e8e88d?9f8594 3892e7?b5c15d 50308a 34428c?99f2c0 f8efa3?7cd8bf 5a785e?5a53eb"},
     {"last-survivor", "6.6", "", "disaster",
-     "- b3c552 b3c552 9a18d9?19bec8 ef8ebf?7c459d 869115 32329f?301415 9c4a6b?31418c fc1b06?8045fc"},
+     "- b3c552 b3c552 9a18d9?19bec8 de00e6?7c459d 869115 32329f?301415 9c4a6b?31418c fc1b06?8045fc"},
     {"leader-dies", "", "", "leader-dies",
      "- 6e9bb3 8166e1?256649 81cc6d 953cb5?3b87b2 48fe74 77c65c?a6c39f 0f8b0e?1d40db c5d8da?a3d82b"},
     {"learner", "", "", "learner",
@@ -55,7 +55,7 @@ constexpr auto kFirstEdition = std::to_array<EarlierLesson>({
     {"one-minute", "1.2", "2", "election",
      "4968cd 33a54c 33a54c?1832b2 33a54c?a1e403 a20fd0 19b019 0331dc?80542e 711f08?d84d69 3d3f7f?c2041e"},
     {"opener", "", "", "opener",
-     "- 05ee65 a852e6 4f092e 64f18d 0c3c0a 918bbb 3653c3 cc8adc 0adda9 200d0d 628c7e 792f19 26c81e cfe2bd"},
+     "- 05ee65 a852e6 4f092e 64f18d 0c3c0a 918bbb 3653c3 cc8adc 0adda9 200d0d 628c7e 792f19 318189 cfe2bd"},
     {"partition", "", "", "partition",
      "- 4a0c15?a114f1 fa1e7e 4ef59a?db3c39 928676 7bead2 ddc7f5 599618?8f7208 - b72dd0 - 9f31a4?e90886 "
      "589882?c5d1db 1f6211?05c5a2"},
@@ -74,10 +74,10 @@ constexpr auto kFirstEdition = std::to_array<EarlierLesson>({
     {"replication", "", "", "replication",
      "c76e49 e1e2f8 66d09a b217e6?bbe03d de6d6a 47f3c8?dc7199 22d86a 7fddb8?f9fc68 5102b9?792f58 36ad01?87008c"},
     {"revisions", "", "", "revisions",
-     "- dc83cf 9e4b73?0a1e4c 9663c3?9e862e 7fcb1f?d0e7b8 1c220c 9a7923 b6feb1?e63ee1 f92bc1?ab5367 "
+     "- dc83cf 9e4b73?0a1e4c 9663c3?9e862e 7fcb1f?d0e7b8 1c220c 9a7923 b6feb1?e63ee1 e2ac04?ab5367 "
      "e81761?635f8d"},
     {"slow-disk", "", "", "slow-disk",
-     "0aa85f 6a2cae?7207a1 cbdc74?c154ba - 036372 6a00a8 be2240?2c0fec ca9247?69aa55 eae7a7?a04e78"},
+     "0aa85f 2d9e9d?7207a1 cbdc74?c154ba - 036372 c21e34 be2240?2c0fec ca9247?69aa55 eae7a7?a04e78"},
     {"snapshot", "", "", "snapshot",
      "- 9b2f2d 581c76 d147c1?87998d 1913b0 5e079b ca4f93?5708d0 123005 4bae6d 55fa64 2301ba?33d16e "
      "b026e1?d7e512 36ab04?9b2fb1"},

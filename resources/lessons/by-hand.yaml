@@ -57,7 +57,7 @@ steps:
       en: "A quorum is up. Members recognize each other as one cluster if they have the same member list and --initial-cluster-token."
       zh_CN: "多数派在运行了。只要成员名单和 --initial-cluster-token 相同，各成员就会认定彼此属于同一个集群。"
     point: ["at {leader} flags initial-cluster-token", "members"]
-  - first: {en: "Now we bring up all the members, and a client writes x = 1.", zh_CN: "现在所有成员都运行起来，一个客户端写入 x = 1。"}
+  - first: {en: "Now we bring up all the members, and a client writes x = 1.", zh_CN: "接下来我们启动其余成员，一个客户端写入 x = 1。"}
     do: ["heal", "start", {until: "running == members and calm"}, "put x 1"]
     wait: "running == members and calm"
     say:
@@ -100,7 +100,7 @@ review:
     say:
       en: "0.0.0.0 means “listen on every interface”. It isn’t an address that other machines can connect to."
       zh_CN: "0.0.0.0 表示监听本机的所有网络接口，别的机器无法用它来连接。"
-  - ask: {en: "One of the three members starts with a different cluster token. What happens?", zh_CN: "三个里有一个用了别的 token。会怎样？"}
+  - ask: {en: "One of the three members starts with a different cluster token. What happens?", zh_CN: "三个成员里有一个用了别的 --initial-cluster-token。会怎样？"}
     choices:
       - {en: "The others accept it as a follower.", zh_CN: "其他成员接受它为跟随者。"}
       - {en: "The others reject its messages.", zh_CN: "其他成员拒绝它的消息。", right: true}

@@ -18,7 +18,7 @@ steps:
     point: ["key price = 200", "node"]
     show: {picture: store, layers: [chart]}
   - remember: {bad: "follower(1)", good: "follower(2)"}
-    first: {en: "We stop {bad} and flip one bit of that value in its database file, as a faulty disk might.", zh_CN: "停止 {bad}，并在它的文件里改掉这个值的一个比特，就像磁盘出了毛病。"}
+    first: {en: "We stop {bad} and flip one bit of that value in its database file, as a faulty disk might.", zh_CN: "我们停止 {bad}，并在它的文件里改掉这个值的一个比特，就像磁盘出了毛病。"}
     do: ["stop {bad}", "damage {bad} price"]
     wait: "process(bad) == 'stopped'"
     say:
@@ -34,7 +34,7 @@ steps:
       - {en: "None, because the leader repairs it", zh_CN: "哪个都不会，领导者会修好它"}
     task:
       en: "Bring it back: click {bad} and choose “Start”."
-      zh_CN: "让它回来：点击 {bad}，选择“启动”。"
+      zh_CN: "重启这个节点：点击 {bad}，选择“启动”。"
     next: {en: "Start {bad}", zh_CN: "启动 {bad}"}
     solution: ["start --node {bad}"]
     done: "process(bad) == 'running'"
@@ -59,6 +59,7 @@ steps:
     say:
       en: "The write is rejected. An operator has to decide which replica is correct."
       zh_CN: "写入被拒绝了。哪个副本是对的，要由人来判断。"
+    show: {picture: logs}
     point: ["client Alice", "alarms"]
   - remember: {before: "member_id(bad)"}
     task:

@@ -10,7 +10,7 @@ cluster: {nodes: 3}
 steps:
   - wait: "calm"
     show: {picture: store, layers: [chart], disc: term}
-  - first: {en: "We write two keys and save a copy of the store to a file.", zh_CN: "写入两个键，并把存储保存到文件。"}
+  - first: {en: "We write two keys and save a copy of the store to a file.", zh_CN: "我们写入两个键，并把存储保存到文件。"}
     do: ["put course/room H-104", "put course/students 40", "at {leader} save course.db as bytes"]
     wait: "calm"
     say:
@@ -80,7 +80,7 @@ steps:
     wait: "running == 1 and role(one) == 'pre-candidate'"
     say:
       en: "One node out of three can’t elect a leader or remove a member. Raft itself offers no way out."
-      zh_CN: "三个里只剩一个，选不出领导者，也移除不了成员。Raft 自己没有出路。"
+      zh_CN: "三个里只剩一个，选不出领导者，也移除不了成员。单靠 Raft 无法恢复。"
     header: [leader]
     point: ["members", "node {one}"]
   - ask: {en: "--force-new-cluster turns {one} into a cluster of its own. The old one had three keys. How many will it have?", zh_CN: "--force-new-cluster 让 {one} 自己组成一个集群。原来的集群有三个键，新集群会有几个？"}
@@ -99,8 +99,8 @@ steps:
     do: [{until: "leader == one and voters == 1"}, "at {one} get course/exam --client Bob as exam"]
     wait: "leader == one and voters == 1 and exam == ''"
     say:
-      en: "{one} never got course/exam, so that committed write is lost. Raft alone would never allow that, and a safety check turns red."
-      zh_CN: "{one} 从未收到 course/exam，所以这次已提交的写入丢了。Raft 本身绝不允许这样，于是安全检查变红了。"
+      en: "{one} never got course/exam, so that committed write is lost. The new cluster reuses its log index, so a safety check turns red."
+      zh_CN: "{one} 从未收到 course/exam，所以这次已提交的写入丢了。新集群又用了它的日志索引，于是安全检查变红了。"
     point: ["client Bob", "checks"]
   - remember: {top: "revision(one)"}
     ask: {en: "{one} fails too, at revision {top}. We restore the snapshot, which was saved at revision {good}. What will the revision be?", zh_CN: "{one} 也坏了，当时是修订版本 {top}。我们用修订版本 {good} 时保存的快照来恢复。之后修订版本是多少？"}

@@ -10,7 +10,7 @@ steps:
     wait: "leader == n1"
     say:
       en: "We have removed one rule: here, the leader commits any entry that a majority has, whatever its term."
-      zh_CN: "这三个节点少了一条规则：只要多数派有了，不论哪个任期的条目，领导者都提交。"
+      zh_CN: "这三个节点少了一条规则，所以只要多数派有了，不论哪个任期的条目，领导者都提交。"
     header: [term, leader, commit]
     point: ["flags missing-rule"]
   - first: {en: "A client writes x = 1 to n1. Before the entry is replicated, n3 is elected.", zh_CN: "一个客户端在 n1 写入 x = 1。它还没传出去，n3 就当选了。"}
@@ -34,8 +34,8 @@ steps:
       - {en: "Yes, n3’s last entry has a higher term.", zh_CN: "会，n3 最后一个条目的任期更高。", right: "vote(n2) == n3", expected: true}
       - {en: "Yes, n2 votes for any node with a new term.", zh_CN: "会，谁发起新任期，n2 就投给谁。", position: 1}
     task:
-      en: "Before n2’s acknowledgment arrives, get n3 elected. To deliver a message, click it."
-      zh_CN: "赶在 n2 的确认到达之前，让 n3 当选。点击一条消息，就可以送达它。"
+      en: "Get n3 elected while n1 still leads. You can time out nodes, and click messages to deliver them. Several may wait in one place."
+      zh_CN: "趁 n1 还是领导者，让 n3 当选。你可以让节点超时，也可以点击消息来送达它；同一处可能停着几条消息。"
     hints:
       - {when: "termat(n2, last(n2)) == 4", en: "n2 has n1’s entry from term 4 now, so n3 can’t win. Click “Reset this step”.", zh_CN: "n2 已经有了 n1 任期 4 的条目，n3 赢不了了。请点击“重置这一步”。"}
       - {when: "role(n1) != 'leader'", en: "n1 has stepped down, so it can’t commit anything. Click “Reset this step”.", zh_CN: "n1 已经下台，什么也提交不了了。请点击“重置这一步”。"}

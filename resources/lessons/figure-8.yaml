@@ -124,7 +124,7 @@ steps:
       - {en: "None of them", zh_CN: "哪个都不能"}
     task:
       en: "Bring it back: click {d} and choose “Start”."
-      zh_CN: "让它回来：点击 {d}，选择“启动”。"
+      zh_CN: "重启这个节点：点击 {d}，选择“启动”。"
     next: {en: "Start {d}", zh_CN: "启动 {d}"}
     solution: ["start --node {d}"]
     done: "process(d) == 'running'"

@@ -58,8 +58,8 @@ steps:
       - {en: "Yes, it scans the rows of its backend file.", zh_CN: "找得到，它会扫描后端文件。", right: "again == 'a'", expected: true}
       - {en: "Yes, it replays its WAL from the start.", zh_CN: "找得到，它会从头重放 WAL。", position: 1}
     task:
-      en: "Wipe out its memory: click n1 and choose “Kill”."
-      zh_CN: "让它丢掉内存里的一切：点击 n1，选择“杀死”。"
+      en: "Wipe out its memory, and we’ll restart it: click n1 and choose “Kill”."
+      zh_CN: "让它丢掉内存里的一切，我们随即重启它：点击 n1，选择“杀死”。"
     next: {en: "Kill n1", zh_CN: "杀死 n1"}
     solution: ["kill n1"]
     done: "process(n1) == 'stopped'"
@@ -72,7 +72,7 @@ steps:
   - remember: {mark: "revision"}
     task:
       en: "Add a row to the backend, without changing what a read of any key returns."
-      zh_CN: "给后端添一行，但不能改变任何键读到的结果。"
+      zh_CN: "给后端添一行，但每个键读出来的值都不能变。"
     hints:
       - {when: "running == 0", en: "n1 is down. Switch to the “Ring” view, click n1 and start it.", zh_CN: "n1 已宕机。请切换到“环形”视图，点击 n1 并启动它。"}
       - {when: "revision > mark", en: "That changed a result. Make x = b and y = 1 again, and delete any other key.", zh_CN: "这改变了读到的结果。请把 x 改回 b，y 改回 1，并删掉其他的键。"}
@@ -98,7 +98,7 @@ steps:
     show: {layers: ["index", "backend", "read"], accent: "index"}
     point: ["layer index", "layer read"]
 review:
-  - ask: {en: "Why is a node with many old versions slow to start?", zh_CN: "旧版本很多的节点，为什么启动得慢？"}
+  - ask: {en: "Why is a node with many old versions slow to start?", zh_CN: "存了大量历史版本的节点，为什么启动得慢？"}
     choices:
       - {en: "It fetches the versions from the leader.", zh_CN: "它要从领导者那里取回这些版本。"}
       - {en: "It scans every row to rebuild its index.", zh_CN: "它要扫描所有的行来重建索引。", right: true}

@@ -48,7 +48,7 @@ steps:
       - {value: "{end + 3}"}
     task:
       en: "Bring it back: click {away} and choose “Start”."
-      zh_CN: "让它回来：点击 {away}，选择“启动”。"
+      zh_CN: "重启这个节点：点击 {away}，选择“启动”。"
     next: {en: "Start {away}", zh_CN: "启动 {away}"}
     solution: ["start --node {away}"]
     done: "process(away) == 'running'"

@@ -36,7 +36,7 @@ steps:
     header: [term, leader]
     term: {en: "Election safety", zh_CN: "选举安全性"}
     point: ["tally", "node {leader}"]
-  - first: {en: "{boss} comes back.", zh_CN: "{boss} 回来了。"}
+  - first: {en: "{boss} comes back.", zh_CN: "接下来我们重启 {boss}。"}
     do: ["start --node {boss}"]
     wait: "running == 3 and calm"
   # {d}’s timer is frozen, so that the vote cannot split.
@@ -100,7 +100,7 @@ steps:
     header: [commit]
     term: {en: "Leader completeness", zh_CN: "领导者完整性"}
     point: ["at {leader} entry put x = 8", "node {leader}"]
-  - first: {en: "{now} comes back. Then we read x from each node’s local store.", zh_CN: "{now} 回来了。然后分别向每个节点读它自己的 x。"}
+  - first: {en: "{now} comes back. Then we read x from each node’s local store.", zh_CN: "接下来我们重启 {now}，然后分别向每个节点读它自己的 x。"}
     do: ["hold * timers --off", "start --node {now}", {until: "running == 3 and calm"}, "at n1 get x --serializable --client Alice as one", "at n2 get x --serializable --client Bob as two", "at n3 get x --serializable --client Carol as three"]
     show: {picture: "ring"}
     wait: "one == '8' and two == '8' and three == '8'"

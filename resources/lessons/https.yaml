@@ -36,7 +36,7 @@ steps:
     do: [{refused: "at n1 get x --no-certificate --client Bob as never"}]
     say:
       en: "n1 rejected the connection before reading any request. With --client-cert-auth, it requires a certificate from a trusted CA."
-      zh_CN: "n1 还没读请求就拒绝了：--client-cert-auth 要求客户端出示受信任的 CA 签发的证书。"
+      zh_CN: "n1 在握手时就拒绝了连接：--client-cert-auth 要求客户端出示受信任的 CA 签发的证书。"
     point: ["at n1 connection Bob", "at n1 flags client-cert-auth"]
   - ask: {en: "Someone copies the client’s certificate but not its private key. Can they connect?", zh_CN: "有人复制了客户端的证书，但没有私钥。能连上吗？"}
     choices:
@@ -61,8 +61,8 @@ steps:
     point: ["at n1 flags listen-peer-urls peer-cert-file peer-client-cert-auth"]
   - remember: {before: "revision"}
     task:
-      en: "Write another key over HTTPS. The “Node” tab has the etcdctl command for a terminal of your own."
-      zh_CN: "通过 HTTPS 再写一个键。“节点”标签页里有 etcdctl 命令，可以复制到你自己的终端。"
+      en: "Write another key over HTTPS. For a terminal of your own, the “Node” tab has the settings that etcdctl needs."
+      zh_CN: "通过 HTTPS 再写一个键。想用自己的终端，可以从“节点”标签页复制 etcdctl 需要的设置。"
     hints:
       - {when: "revision > before", en: "That was a delete. Run the command with put KEY VALUE at the end.", zh_CN: "刚才是删除。请在命令末尾写上 put KEY VALUE。"}
       - {en: "The command passes three files, with --cacert, --cert and --key. You can also write the key from the app.", zh_CN: "这一行里有三个文件：--cacert、--cert 和 --key。在应用里写键也算。"}

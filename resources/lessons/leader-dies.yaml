@@ -20,12 +20,12 @@ steps:
     wait: "entry(boss, 'put x = 5') > 0 and commit(a) >= entry(boss, 'put x = 5') and entry(b, 'put x = 5') == 0"
     say:
       en: "x = 5 is committed on {boss} and {a}, but {b} has never seen it."
-      zh_CN: "x = 5 由 {boss} 和 {a} 提交了，而 {b} 从没见过它。"
+      zh_CN: "x = 5 已存到 {boss} 和 {a} 上并已提交，而 {b} 从没见过它。"
     header: [commit]
     show: {picture: "logs", entry: "entry(boss, 'put x = 5')"}
     point: ["entry put x = 5"]
   # The election advances one message at a time, so that {a}’s first append is still waiting afterward.
-  - ask: {en: "{boss} crashes. {a} and {b} can still reach each other. Who becomes the next leader?", zh_CN: "{boss} 宕机了。{a} 和 {b} 可以互相联系。接下来谁当领导者？"}
+  - ask: {en: "{boss} crashes. {a} and {b} can still reach each other. Who becomes the next leader?", zh_CN: "如果 {boss} 宕机，而 {a} 和 {b} 还能互相联系，谁会当领导者？"}
     pick: node
     choices:
       - {value: "{a}", right: "leader == a", expected: true}
@@ -107,7 +107,7 @@ steps:
     header: [leader]
     show: {picture: logs}
     point: ["at {b} entry put x = 5"]
-  - ask: {en: "{boss} comes back. Who is the leader afterward?", zh_CN: "{boss} 回来了。之后谁是领导者？"}
+  - ask: {en: "{boss} comes back. Who is the leader afterward?", zh_CN: "如果 {boss} 重新启动，之后谁是领导者？"}
     pick: node
     choices:
       - {value: "{boss}", right: "leader == boss"}
@@ -115,7 +115,7 @@ steps:
       - {value: "{b}", right: "leader == b"}
     task:
       en: "Bring it back: click {boss} and choose “Start”."
-      zh_CN: "让它回来：点击 {boss}，选择“启动”。"
+      zh_CN: "重启这个节点：点击 {boss}，选择“启动”。"
     next: {en: "Start {boss}", zh_CN: "启动 {boss}"}
     solution: ["start --node {boss}"]
     done: "process(boss) == 'running'"
@@ -130,6 +130,7 @@ steps:
       en: "Make {boss} the leader again."
       zh_CN: "让 {boss} 重新当上领导者。"
     hints:
+      - {en: "“Time out now” isn’t enough, because the leader’s next heartbeat ends the attempt.", zh_CN: "光选“立即超时”不够：领导者的下一次心跳一到，这次尝试就结束了。"}
       - {when: "process(boss) != 'running'", en: "{boss} must be running to become leader. Choose “Start” or “Resume” from its menu.", zh_CN: "{boss} 要在运行才能当领导者：在它的菜单里选择“启动”或“解冻”。"}
       - {when: "in_touch < majority", en: "{boss} needs two votes. Start or resume a node, or press H to heal the links.", zh_CN: "{boss} 需要两票。请启动或解冻一个节点，或者按 H 修复链路。"}
       - {when: "leader != '' and leader != a", en: "{leader} is the leader now, not {boss}. Open the menu of the node that should take over.", zh_CN: "现在的领导者是 {leader}，不是 {boss}。要让谁接任，就打开谁的菜单。"}
@@ -154,7 +155,7 @@ review:
     say: {en: "The terms of the last entries are compared first. Length only matters when those terms are equal.", zh_CN: "先比最后一个条目的任期；任期相同才比长度。"}
   - ask: {en: "Why is the winner of an election guaranteed to have every committed entry?", zh_CN: "为什么每个可能的当选者都有全部已提交的条目？"}
     choices:
-      - {en: "Its voters include a node that has them.", zh_CN: "投票给它的节点里必有一个有这些条目。", right: true}
+      - {en: "Its voters include a node that has them.", zh_CN: "投票给它的节点里至少有一个存着这些条目。", right: true}
       - {en: "Its clients resend them after the election.", zh_CN: "选举之后客户端会重新发送这些条目。"}
       - {en: "Its voters send them along with their votes.", zh_CN: "投票的节点会把这些条目随选票发给它。", position: 1}
     say: {en: "The two majorities share a node, and that node won’t vote for a candidate that lacks those entries.", zh_CN: "两个多数派必有共同的节点，它不会投票给缺少这些条目的候选人。"}

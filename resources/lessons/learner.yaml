@@ -89,7 +89,7 @@ steps:
     show: {picture: ring}
     point: ["members", "node {fresh}"]
   - remember: {lead: "leader", a: "follower(1)"}
-    ask: {en: "A partition splits the four voters into two and two. How many leaders will there be after a few seconds?", zh_CN: "网络分区把四个投票成员分成两个和两个。几秒之后会有几个领导者？"}
+    ask: {en: "A partition splits the four voters into two and two. How many leaders will there be after a few seconds?", zh_CN: "网络分区把四个投票成员分成两组，每组两个。几秒之后会有几个领导者？"}
     pick: number
     choices:
       - {value: "0", right: "roles('leader') == 0", expected: true}
@@ -139,7 +139,7 @@ review:
     say:
       en: "Adding first would raise the quorum to three of four while only two voters work. etcd refuses that with “unhealthy cluster”."
       zh_CN: "先添加的话，四个里要有三个同意，而能工作的只有两个。所以 etcd 会拒绝，并报错“unhealthy cluster”。"
-  - ask: {en: "Can a running cluster safely change several members in one step?", zh_CN: "不停机的集群，能安全地一步变更几个成员吗？"}
+  - ask: {en: "Can a running cluster safely change several members in one step?", zh_CN: "不停机的集群，能安全地一次变更多个成员吗？"}
     choices:
       - {en: "Yes, if the old and new majorities both agree.", zh_CN: "能，只要新旧两个多数派都同意。", right: true}
       - {en: "Yes, if the new members have caught up first.", zh_CN: "能，只要新成员事先已经追上日志。"}

@@ -68,7 +68,7 @@ steps:
     point: ["key worker/1 deleted"]
   - wait: "calm and running == 3"
   - remember: {now: "leader", a: "follower(1)"}
-    ask: {en: "Another worker writes a key through {a}, with a 5-second lease, and crashes. Who decides to delete the key?", zh_CN: "另一个工作进程通过 {a} 写入一个键，租约是 5 秒，随后它宕机了。由谁决定删除这个键？"}
+    ask: {en: "Another worker writes a key through {a}, with a 5-second lease, and crashes. Who decides to delete the key?", zh_CN: "另一个工作进程通过 {a} 写入一个键，租约是 5 秒，随后这个进程崩溃了。由谁决定删除这个键？"}
     choices:
       - {en: "{a}, which took the request", zh_CN: "接受请求的 {a}"}
       - {en: "Each node, by its own clock", zh_CN: "各节点按自己的时钟决定"}
@@ -114,7 +114,7 @@ review:
       - {en: "Yes, it can usually renew the lease later.", zh_CN: "可以，事后通常还能补上续约。", position: 2}
     say:
       en: "A clock check isn’t enough, since the worker may be paused right after it. Fence each write: make it conditional on the create revision of the lock’s key."
-      zh_CN: "看时钟还不够，因为进程可能刚看完就被暂停。每次写入都要以锁的那个键的 create revision 为条件，这叫做 fencing。"
+      zh_CN: "看时钟还不够，因为进程可能刚看完就被暂停。如果用租约实现锁，每次写入都要先比较锁键的 create revision，这叫做 fencing。"
     replay: 7
   - ask: {en: "Ten keys are attached to one lease. How many renewals does it take to keep them all?", zh_CN: "十个键挂在一个租约上。需要续约几次？"}
     choices:

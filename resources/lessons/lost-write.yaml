@@ -10,7 +10,7 @@ steps:
     wait: "leader == n1 and leader(n2) == n1 and leader(n3) == n1"
     say:
       en: "We have removed one rule: these three nodes acknowledge an entry before it is on disk."
-      zh_CN: "这三个节点少了一条规则：条目还没落盘，它们就确认。"
+      zh_CN: "这三个节点少了一条规则，所以条目还没落盘，它们就确认。"
     point: ["flags missing-rule"]
   - first: {en: "n2’s disk hangs. A client writes x = 1, and n1 sends it to n2.", zh_CN: "n2 的磁盘卡住了。一个客户端写入 x = 1，n1 把它发给 n2。"}
     do: ["play lost-write 4"]
@@ -29,11 +29,11 @@ steps:
     wait: "process(n2) == 'running' and entry(n2, 'put x = 1') == 0"
     say:
       en: "n2 had x = 1 only in memory, so the entry is gone. Only n1 still has it."
-      zh_CN: "x = 1 只在 n2 的内存里，所以断电后就没了。现在只有 n1 还有它。"
+      zh_CN: "n2 只把 x = 1 存在内存里，所以断电后就没了。现在只有 n1 还有它。"
     point: ["entry put x = 1"]
   - task:
-      en: "Lose the acknowledged write: get a node elected that lacks x = 1. To deliver a message, click it."
-      zh_CN: "让得到确认的写入丢失：选出一个没有 x = 1 的领导者。点击一条消息，就可以送达它。"
+      en: "Lose the acknowledged write: get a node elected that lacks x = 1. You can time out nodes, and click messages to deliver them."
+      zh_CN: "让得到确认的写入丢失：选出一个没有 x = 1 的领导者。你可以让节点超时，也可以点击消息来送达它。"
     hints:
       - {when: "logs_with('put x = 1') > 1", en: "A majority has x = 1 again, so it can’t be lost. Click “Reset this step”.", zh_CN: "多数派又有了 x = 1，它丢不了了。请点击“重置这一步”。"}
       - {en: "Choose “Time out now” for n3. Which node would vote for it?", zh_CN: "对 n3 选择“立即超时”。哪个节点会投给它？"}
@@ -67,7 +67,7 @@ steps:
       zh_CN: "n3 还是当选了，还是没有 x = 1。但这次写入从未得到确认，所以安全检查全部通过。"
     point: ["checks", "node n3"]
 review:
-  - ask: {en: "Which writes does Raft guarantee to keep?", zh_CN: "Raft 保证保住哪些写入？"}
+  - ask: {en: "Which writes does Raft guarantee to keep?", zh_CN: "Raft 保证哪些写入不会丢？"}
     choices:
       - {en: "Every write that reached the leader", zh_CN: "到达了领导者的写入"}
       - {en: "Every write that was committed", zh_CN: "已经提交了的写入", right: true}

@@ -154,7 +154,7 @@ review:
       - {en: "No, the old one always steps down first.", zh_CN: "不会，旧的总是先下台。"}
       - {en: "Yes, even within the same term.", zh_CN: "会，甚至在同一个任期里。", position: 2}
     say: {en: "The old leader can’t commit any new write, because a majority has moved on to a newer term.", zh_CN: "旧领导者提交不了任何新的写入，因为多数派已经进入更高的任期。"}
-  - ask: {en: "What happens to entries that exist only on the minority side?", zh_CN: "只有节点少的一边才有的条目，会怎样？"}
+  - ask: {en: "What happens to entries that exist only on the minority side?", zh_CN: "只存在于少数派一边的条目会怎样？"}
     choices:
       - {en: "They are merged into the new leader’s log.", zh_CN: "会合并进新领导者的日志。"}
       - {en: "They are replaced by the new leader’s entries.", zh_CN: "会被新领导者的条目替换掉。", right: true}

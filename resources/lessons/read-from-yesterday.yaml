@@ -21,7 +21,7 @@ steps:
       zh_CN: "n2 提交了 x = 1，并告诉了客户端。n1 仍以为自己是领导者，它的日志里没有这次写入。"
     header: [commit]
     point: ["entry put x = 1", "client Alice", "node n1"]
-  - ask: {en: "A client reads x with an ordinary, linearizable read. Which node would say that x doesn’t exist?", zh_CN: "客户端用普通的线性一致读来读 x。哪个节点会说 x 不存在？"}
+  - ask: {en: "A client reads x with an ordinary, linearizable read. Which node would say that x doesn’t exist?", zh_CN: "客户端以默认的线性一致方式读取 x。哪个节点会说 x 不存在？"}
     pick: node
     choices:
       - {value: "n1", right: "light != ''", expected: true}
@@ -30,14 +30,16 @@ steps:
       - {en: "None of them", zh_CN: "哪个都不会"}
     task:
       en: "Get a linearizable read to miss x = 1, although that write has been acknowledged."
-      zh_CN: "x = 1 已经得到确认。想办法让一次线性一致读读不到它。"
+      zh_CN: "x = 1 已经得到确认。想办法发起一次线性一致读，却读不到这个值。"
     hints:
       - {when: "role(n1) != 'leader'", en: "n1 has stepped down, so it no longer serves reads. Click “Reset this step”.", zh_CN: "n1 已经下台，不会再直接应答读请求。请点击“重置这一步”。"}
-      - {en: "Click a node and choose “Send request”. A serializable read doesn’t count, because it is allowed to be stale.", zh_CN: "点击一个节点，选择“发送请求”。可串行化读不算，因为它本来就允许读到旧值。"}
+      - {when: "read_serializable(n1) or read_serializable(n2) or read_serializable(n3)", en: "A serializable read doesn’t count, because it is allowed to be stale.", zh_CN: "可串行化读不算，因为它本来就允许读到旧值。"}
+      - {en: "Click a node and choose “Send request”.", zh_CN: "点击一个节点，选择“发送请求”。"}
     solution: ["at n1 get x as missed"]
     mistakes:
       - ["at n2 get x --serializable as seen"]
-    done: "read_result(n1, 'x') == 'absent'"
+      - ["at n1 get x --serializable as seen"]
+    done: "read_result(n1, 'x') == 'absent' and not read_serializable(n1)"
     do: ["play read-from-yesterday as light"]
     wait: "light == 'reads-are-current'"
     say:

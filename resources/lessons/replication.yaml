@@ -91,7 +91,7 @@ steps:
     hold: timers
     say:
       en: "{a}’s cell is still only outlined. A follower can’t count the other disks, so it has to be told, and we are holding {boss}’s messages to {a}."
-      zh_CN: "{a} 的格子还是空心的。跟随者数不了别人的磁盘，只能等通知，而 {boss} 发给 {a} 的消息被我们暂扣了。"
+      zh_CN: "{a} 的格子还是空心的。跟随者不知道有几个节点存下了它，只能等通知，而 {boss} 发给 {a} 的消息被我们暂扣了。"
     show: {picture: logs}
     point: ["at {a} entry put x = 5"]
   - first: {en: "We let {boss}’s messages reach {a}.", zh_CN: "我们让 {boss} 的消息送到 {a}。"}
@@ -112,14 +112,14 @@ steps:
     term: {en: "applied", zh_CN: "应用"}
     point: ["client Alice"]
     show: {picture: ring}
-  - ask: {en: "{b} resumes and {d} restarts. Does an operator need to copy the entry to them?", zh_CN: "{b} 解冻，{d} 重新启动。需要有人把条目复制给它们吗？"}
+  - ask: {en: "{b} resumes and {d} restarts. Does an operator need to copy the entry to them?", zh_CN: "{b} 解冻，{d} 重新启动。需要人工把条目复制给它们吗？"}
     choices:
       - {en: "Yes, the leader doesn’t resend entries.", zh_CN: "需要，领导者不会重发条目。"}
       - {en: "No, the leader sends all that they lack.", zh_CN: "不需要，领导者会补发缺少的条目。", right: "last(d) == last(leader)", expected: true}
       - {en: "No, they fetch it from the nearest follower.", zh_CN: "不需要，它们会向别的跟随者索取。"}
     task:
       en: "Bring it back: click {d} and choose “Start”."
-      zh_CN: "让它回来：点击 {d}，选择“启动”。"
+      zh_CN: "重启这个节点：点击 {d}，选择“启动”。"
     next: {en: "Start {d}", zh_CN: "启动 {d}"}
     solution: ["start --node {d}"]
     done: "process(d) == 'running'"

@@ -133,8 +133,8 @@ review:
       - {en: "It goes up, as the log has a new entry.", zh_CN: "加 1，因为日志多了一个条目。"}
       - {en: "It goes up, as a tombstone is added.", zh_CN: "加 1，因为多了一个墓碑。"}
     say:
-      en: "The revision goes up once for each request or transaction that changes something."
-      zh_CN: "请求或事务确实改变了内容，修订版本才加 1。"
+      en: "The revision goes up once for each request or transaction that writes or deletes a key."
+      zh_CN: "请求或事务真的写入或删除了键，修订版本才加 1。"
   - ask: {en: "Do all nodes assign the same revision to the same change?", zh_CN: "各个节点给同一次变更的修订版本相同吗？"}
     choices:
       - {en: "Yes, they apply the same log in order.", zh_CN: "相同，它们按顺序应用同一份日志。", right: true}

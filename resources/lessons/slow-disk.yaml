@@ -32,8 +32,8 @@ steps:
     wait: "entry(boss, 'put x = 1') > durable(boss) and durable(a) >= entry(boss, 'put x = 1') and durable(b) >= entry(boss, 'put x = 1') and commit(boss) >= entry(boss, 'put x = 1')"
     hold: timers
     say:
-      en: "Both followers have x = 1 on disk, so Raft commits it. An etcd leader would wait for its own disk and soon lose leadership."
-      zh_CN: "两个跟随者都已落盘，按 Raft 就提交了 x = 1。etcd 的领导者却要等自己的磁盘，很快就会下台。"
+      en: "Both followers have x = 1 on disk, so our leader commits it, as Raft allows. An etcd leader would wait for its own disk, and soon be replaced."
+      zh_CN: "两个跟随者都已落盘，我们的领导者就按 Raft 的规则提交了 x = 1。换成真正的 etcd，领导者会等自己的磁盘，很快就被取代。"
     header: [leader, commit]
     show: {select: "{boss}"}
     point: ["entry put x = 1"]
@@ -69,12 +69,12 @@ steps:
       zh_CN: "多数派已经让 x = 2 落盘，所以它提交了，哪怕客户端早已不再等待。"
     show: {layers: ["nodes"], tab: "node", select: "{a}"}
     point: ["entry put x = 2"]
-  - first: {en: "We clear all remaining disk faults.", zh_CN: "我们修好其余的磁盘。"}
+  - first: {en: "We clear any disk faults that are left.", zh_CN: "如果还有磁盘故障，我们把它们全部修好。"}
     do: ["disk heal {boss}", "disk heal {a}", "disk heal {b}", "heal", "start"]
     wait: "hanging == 0 and disks_with('put x = 2') == 3"
     say:
-      en: "The last disk has caught up, but the commit didn’t wait for it. A write is as fast as the fastest majority of the disks."
-      zh_CN: "最后一块磁盘也跟上了，不过提交并没有等它。写入有多快，取决于最快的那个多数派。"
+      en: "Every disk has x = 2 now, but a commit never waits for the last one. A write is as fast as the fastest majority of the disks."
+      zh_CN: "现在每块磁盘都有 x = 2 了，不过提交从不等最后一块。写入有多快，取决于最快的那个多数派。"
     show: {layers: [nodes], select: "{boss}"}
     point: ["node {boss}", "at {boss} entry put x = 2"]
 review:

@@ -60,7 +60,7 @@ steps:
       - {en: "Clients notice, and repeat their writes.", zh_CN: "客户端发现后，会重新写入。"}
     task:
       en: "Bring it back: click {away} and choose “Start”."
-      zh_CN: "让它回来：点击 {away}，选择“启动”。"
+      zh_CN: "重启这个节点：点击 {away}，选择“启动”。"
     next: {en: "Start {away}", zh_CN: "启动 {away}"}
     solution: ["start --node {away}"]
     done: "process(away) == 'running'"
@@ -103,7 +103,7 @@ steps:
     show: {picture: "disk", select: "{b}", layers: ["nodes"], accent: "nodes"}
     point: ["log {b}", "log {leader}"]
   - remember: {behind: "last(b)", top: "commit"}
-    first: {en: "{b} comes back.", zh_CN: "{b} 回来了。"}
+    first: {en: "{b} comes back.", zh_CN: "接下来我们重启 {b}。"}
     do: ["heal", "start"]
     wait: "process(b) == 'running' and wal_snapshot(b) > behind and applied(b) >= top"
     say:

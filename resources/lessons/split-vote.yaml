@@ -30,7 +30,7 @@ steps:
     term: {en: "votes", zh_CN: "选票"}
     show: {timers: on}
     point: ["votes"]
-  - first: {en: "{first_one} comes back. Then we set up the next election.", zh_CN: "{first_one} 回来了。然后我们安排下一次选举。"}
+  - first: {en: "{first_one} comes back. Then we set up the next election.", zh_CN: "我们重启 {first_one}，然后安排下一次选举。"}
     do: ["start --node {first_one}"]
     wait: "running == 5 and calm"
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)", old: "term"}
@@ -41,7 +41,7 @@ steps:
       en: "We froze the timers, killed the leader and cut three links, all on purpose. Look at who can still reach whom."
       zh_CN: "我们特意冻结了计时器，杀死了领导者，还切断了三条链路。看看谁还能联系到谁。"
     point: ["node {a}", "node {b}"]
-  - ask: {en: "{a}’s timer runs out. How many votes will it get, including its own?", zh_CN: "{a} 的计时器走完了。算上自己的一票，它能得到几票？"}
+  - ask: {en: "{a}’s timer runs out. How many votes will it get, including its own?", zh_CN: "如果 {a} 的计时器走完，算上自己的一票，它能得到几票？"}
     pick: number
     choices:
       - {value: "1", right: "votes(a) == 1"}
@@ -60,7 +60,7 @@ steps:
       en: "{a} reaches only {c}, so it has two votes. It needs three."
       zh_CN: "{a} 只能联系到 {c}，所以只有两票，而当选需要三票。"
     point: ["tally", "node {a}"]
-  - ask: {en: "Now {b}’s timer runs out too. Who becomes the leader of this term?", zh_CN: "现在 {b} 的计时器也走完了。这个任期的领导者会是谁？"}
+  - ask: {en: "Now {b}’s timer runs out too. Who becomes the leader of this term?", zh_CN: "如果 {b} 的计时器也走完，这个任期的领导者会是谁？"}
     pick: node
     choices:
       - {value: "{a}", right: "leader == a"}
@@ -123,7 +123,7 @@ review:
       - {en: "Tie-breaking by node ID", zh_CN: "平票时比较节点 ID"}
     say: {en: "With randomized timeouts, one node usually starts and wins an election before any other node times out.", zh_CN: "超时是随机的，所以通常有一个节点先发起选举并当选，这时其他节点还没有超时。"}
     replay: 6
-  - ask: {en: "Five is an odd number. Can a five-node cluster still have a split vote?", zh_CN: "五是奇数，五个节点的集群也会选票瓜分吗？"}
+  - ask: {en: "Five is an odd number. Can a five-node cluster still have a split vote?", zh_CN: "五是奇数，五个节点的集群也会出现选票瓜分吗？"}
     choices:
       - {en: "Yes, if a node is down or three nodes compete.", zh_CN: "会，如果缺一个节点或有三个候选人。", right: true}
       - {en: "No, one side always gets more votes.", zh_CN: "不会，总有一方得到的票比较多。"}

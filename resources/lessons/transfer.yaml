@@ -20,7 +20,7 @@ steps:
     show: {disc: term}
     point: ["node {leader}"]
   - remember: {boss: "leader", next: "follower", old: "term"}
-    ask: {en: "{boss} leads term {old}, and transfers leadership to {next}. Which term will {next} lead?", zh_CN: "{boss} 是任期 {old} 的领导者，它把领导权移交给 {next}。{next} 会领导哪个任期？"}
+    ask: {en: "{boss} leads term {old}, and transfers leadership to {next}. Which term will {next} lead?", zh_CN: "{boss} 是任期 {old} 的领导者，它把领导权移交给 {next}。{next} 会成为哪个任期的领导者？"}
     pick: number
     choices:
       - {value: "{old}", right: "term == old"}

@@ -9,7 +9,7 @@ steps:
   - do: ["play two-leaders 0"]
     say:
       en: "We have removed one rule: these three nodes vote for any candidate that asks. Every message is held until we deliver it."
-      zh_CN: "这三个节点少了一条规则：谁来请求就投给谁。每条消息都要等我们放行。"
+      zh_CN: "这三个节点少了一条规则，所以谁来请求就投给谁。每条消息都要等我们放行。"
     point: ["flags missing-rule"]
   - first: {en: "Both n1 and n2 time out. n1’s RequestVote reaches n3 first.", zh_CN: "n1 和 n2 的计时器都走完了。n1 的 RequestVote 先到 n3。"}
     do: ["play two-leaders 4"]
@@ -51,7 +51,7 @@ steps:
       en: "Once again, n1 is the leader and n2’s RequestVote is in flight to n3."
       zh_CN: "n1 又当选了，n2 的 RequestVote 又在去 n3 的路上。"
     point: ["node n1", "at n2 message vote-request to n3"]
-  - ask: {en: "n3 doesn’t know that n1 has won. Which node will have its vote once n2’s request has arrived?", zh_CN: "n3 还不知道 n1 已经当选。n2 的请求到达之后，它的一票属于哪个节点？"}
+  - ask: {en: "n3 doesn’t know that n1 has won. Which node will have its vote once n2’s request has arrived?", zh_CN: "n3 还不知道 n1 已经当选。n2 的请求到达之后，n3 的票归谁？"}
     pick: node
     choices:
       - {value: "n1", right: "vote(n3) == n1", expected: true}
@@ -72,7 +72,7 @@ review:
   - ask: {en: "Why does a node write its vote to disk before sending it?", zh_CN: "选票为什么要先写进磁盘再发出？"}
     choices:
       - {en: "So that the leader can count it later.", zh_CN: "这样领导者以后可以再来清点。"}
-      - {en: "So that it doesn’t vote again after a restart.", zh_CN: "这样它重启之后就不会再投一次。", right: true}
+      - {en: "So that it doesn’t vote again after a restart.", zh_CN: "这样节点重启之后就不会再投一次。", right: true}
       - {en: "So that the vote is replicated like an entry.", zh_CN: "这样选票才能像条目一样被复制。", position: 1}
     say:
       en: "Forgetting a vote is as dangerous as voting twice."

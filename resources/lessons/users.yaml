@@ -52,7 +52,7 @@ steps:
     do: ["at n1 get notes/1 --user ada:pen --client 'ada (1)' as note", {refused: "at n1 get exam/1 --user ada:pen --client 'ada (2)' as never"}]
     say:
       en: "She reads “{note}” from notes/1, but exam/1 is denied because none of her roles has permission to read it."
-      zh_CN: "notes/1 是“{note}”，但读 exam/1 被拒绝：她的角色都没有读它的权限。"
+      zh_CN: "notes/1 是“{note}”，但读 exam/1 被拒绝：她的角色没有读这个键的权限。"
     term: {en: "permission", zh_CN: "权限"}
     point: ["client ada (1)", "client ada (2)", "user ada"]
   - do: [{refused: "at n1 get notes/1 --client Anonymous as never"}, {refused: "at n1 put notes/1 mine --user ada:pen"}]
@@ -63,11 +63,11 @@ steps:
     show: {picture: store, layers: [chart]}
   - remember: {before: "revision"}
     task:
-      en: "Write a key under notes/, without disabling authentication. The users are ada:pen and root:chalk."
-      zh_CN: "不关闭身份认证，写一个以 notes/ 开头的键。现有的用户是 ada:pen 和 root:chalk。"
+      en: "Write a key under notes/, without disabling authentication. To log in, add --user ada:pen or --user root:chalk."
+      zh_CN: "不关闭身份认证，写一个以 notes/ 开头的键。要登录，就加上 --user ada:pen 或 --user root:chalk。"
     hints:
       - {when: "entry(n1, 'auth disable') > entry(n1, 'auth enable')", en: "Authentication is disabled, so no permission is checked. Run etcdctl auth enable.", zh_CN: "身份认证已关闭，权限不会被检查。请执行 etcdctl auth enable。"}
-      - {when: "revision > before", en: "The store changed, but nothing was written under notes/. Try put notes/2 hello.", zh_CN: "存储变了，但 notes/ 下没有写入。试试 put notes/2 hello。"}
+      - {when: "revision > before", en: "The store changed, but nothing was written under notes/. Try put notes/2 hello --user root:chalk.", zh_CN: "存储变了，但 notes/ 下没有写入。试试 put notes/2 hello --user root:chalk。"}
       - {en: "To log in, add --user NAME:PASSWORD to the command.", zh_CN: "要登录，就给命令加上 --user 用户名:密码。"}
       - {en: "Or give ada write access: etcdctl --user root:chalk role grant-permission student readwrite notes/ --prefix", zh_CN: "或者让 ada 可以写：etcdctl --user root:chalk role grant-permission student readwrite notes/ --prefix"}
     solution: ["at n1 auth on --user root:chalk", "at n1 put notes/2 hello --user root:chalk"]

@@ -93,7 +93,7 @@ steps:
     point: ["key job/2 = go"]
   - say:
       en: "To find those watchers quickly, a node keeps key watchers in a hash map, and range watchers in an interval tree, which is searched by key."
-      zh_CN: "为了很快找到这些 watcher，节点把单键 watcher 放在哈希表里，把范围 watcher 放在区间树里，按键查找。"
+      zh_CN: "为了很快找到这些 watcher，节点把单键 watcher 放在哈希表里，把范围 watcher 放在区间树里，根据键名查找。"
     term: {en: "interval tree", zh_CN: "区间树"}
     show: {layers: [keys], accent: keys}
     point: ["layer keys"]
@@ -221,7 +221,7 @@ review:
     say: {en: "Events from the same revision are never split up.", zh_CN: "同一个修订版本的内容不会被拆开。"}
   - ask: {en: "Can a follower serve a watch?", zh_CN: "可以在跟随者上监听吗？"}
     choices:
-      - {en: "Yes, it reports the changes that it applies.", zh_CN: "可以，它会通知自己应用的变更。", right: true}
+      - {en: "Yes, it reports the changes that it applies.", zh_CN: "可以，它每应用一次变更就通知客户端。", right: true}
       - {en: "No, only the leader knows what is committed.", zh_CN: "不可以，跟随者不知道什么已提交。"}
       - {en: "Yes, it forwards the watch to the leader.", zh_CN: "可以，它只是把监听转发给领导者。"}
     say: {en: "This means watchers can be spread across all the nodes.", zh_CN: "所以 watcher 可以分布在所有节点上。"}

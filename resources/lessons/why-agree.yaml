@@ -58,7 +58,7 @@ steps:
     term: {en: "replica", zh_CN: "副本"}
     point: ["entry put x = 8"]
   - remember: {second: "newest"}
-    ask: {en: "{second} crashes. Can n1 safely keep accepting writes on its own?", zh_CN: "{second} 宕机了。n1 可以独自继续接受写入吗？"}
+    ask: {en: "{second} crashes. Can n1 safely keep accepting writes on its own?", zh_CN: "如果 {second} 宕机，n1 可以独自继续接受写入吗？"}
     choices:
       - {en: "Yes, it still has a complete copy of the data.", zh_CN: "可以，它那里仍然有全部的数据。"}
       - {en: "No, the other node may just be unreachable.", zh_CN: "不可以，对方也许只是断了网。", right: "roles('leader') == 0"}
@@ -75,7 +75,7 @@ steps:
       en: "n1 stops accepting writes, because {second} might just be unreachable. If both carried on alone, x could end up with two values."
       zh_CN: "n1 不再接受写入：{second} 也许还活着，只是网线断了。如果两边各写各的，x 就可能有两个值。"
     point: ["members", "node n1"]
-  - first: {en: "{second} comes back, and a third node joins.", zh_CN: "{second} 回来了，第三个节点也加入。"}
+  - first: {en: "{second} comes back, and a third node joins.", zh_CN: "我们重启 {second}，再加入第三个节点。"}
     do: ["start --node {second}", {until: "running == 2 and calm"}, "add"]
     wait: "members == 3 and running == 3 and calm"
     within: 60s
@@ -102,7 +102,7 @@ steps:
     wait: "process(third) == 'stopped' and leader != '' and calm and disks_with('put x = 9') == 2"
     say:
       en: "The write x = 9 succeeds. Two of the three nodes have it, so any majority includes a node that does. This is consensus."
-      zh_CN: "x = 9 写入成功：三个里有两个存下了它，而任意两个节点里，至少有一个有它。这就是共识。"
+      zh_CN: "x = 9 写入成功：三个里有两个存下了它，而任意两个节点里，至少有一个存着它。这就是共识。"
     term: {en: "consensus", zh_CN: "共识"}
     point: ["entry put x = 9"]
   - task:

@@ -69,7 +69,7 @@ steps:
     task:
       en: "Kill all three nodes: click each one and choose “Kill”."
       zh_CN: "杀死全部三个节点：逐个点击，选择“杀死”。"
-    next: {en: "Kill all three", zh_CN: "杀死全部三个"}
+    next: {en: "Kill all three", zh_CN: "杀死三个节点"}
     solution: ["kill n1", "kill n2", "kill n3"]
     done: "stopped == 3"
     wait: "stopped == 3 and disks_with('put x = 5') == 3 and disks_with('put a = 1') == 3"
@@ -103,7 +103,7 @@ steps:
     term: {en: "HardState", zh_CN: "硬状态"}
     show: {layers: ["restart"], keys: []}
     point: ["entry put a = 1"]
-  - first: {en: "Now we restart the other two nodes.", zh_CN: "现在重启另外两个节点。"}
+  - first: {en: "Now we restart the other two nodes.", zh_CN: "接下来我们重启另外两个节点。"}
     do: ["hold * timers", "hold {boss} timers --off", "start", {until: "leader != ''"}, "hold * timers --off"]
     wait: "running == 3 and calm and saved(boss) >= entry(boss, 'put a = 1')"
     say:
@@ -136,7 +136,7 @@ steps:
     task:
       en: "Kill all three nodes again: click each one and choose “Kill”."
       zh_CN: "再次杀死全部三个节点：逐个点击，选择“杀死”。"
-    next: {en: "Kill all three", zh_CN: "杀死全部三个"}
+    next: {en: "Kill all three", zh_CN: "杀死三个节点"}
     solution: ["kill n1", "kill n2", "kill n3"]
     done: "stopped == 3"
     wait: "stopped == 3"

@@ -119,11 +119,13 @@ private slots:
 
     void aCommandMayBeTypedInAnyUsualForm() {
         for (const char* line : {"get x --rev=2", "etcdctl  get x --rev 2", "raftariumctl get --rev=2 'x'"})
-            QVERIFY2(isSameCommandLine(line, "etcdctl get x --rev=2"), line);
+            QVERIFY2(mayTypeInstead(line, "etcdctl get x --rev=2"), line);
         for (const char* line : {"get x", "get x --rev=3", "get 2 --rev=x", "put x --rev=2"})
-            QVERIFY2(!isSameCommandLine(line, "etcdctl get x --rev=2"), line);
-        QVERIFY(isSameCommandLine("get x --write-out json", "etcdctl get x -w=json"));
-        QVERIFY(!isSameCommandLine("put 1 x", "etcdctl put x 1"));
+            QVERIFY2(!mayTypeInstead(line, "etcdctl get x --rev=2"), line);
+        QVERIFY(mayTypeInstead("get x --write-out json", "etcdctl get x -w=json"));
+        for (const char* line : {"put 1 x", "put list 1", "del status"})
+            QVERIFY2(!mayTypeInstead(line, "etcdctl put x 1"), line);
+        QVERIFY(mayTypeInstead("get x", "etcdctl put x 1") && mayTypeInstead("alarm list", "etcdctl alarm disarm"));
     }
 
     void nextSkipsWhatTheStudentHasDone() {

@@ -128,7 +128,7 @@ Item {
     Page { tab: 6; asksCluster: true; panel: StoragePanel { session: root.session; offersOverview: !root.guided } }
     Page { tab: 7; panel: MembersPanel { session: root.session } }
     Page { tab: 8; panel: SecurityPanel { session: root.session } }
-    Page { id: consolePage; tab: 9; panel: ConsolePanel { session: root.session } }
+    Page { id: consolePage; tab: 9; panel: ConsolePanel { session: root.session; offersExamples: !root.guided } }
     Page { tab: 10; panel: RulebookPanel { session: root.session } }
 
     LazyLoader {

@@ -57,10 +57,10 @@ FocusScope {
     onRequestedChanged: showRequested.ask()  // once `locked` has changed too
     // A hidden item keeps the focus, and would keep receiving the stage's keys.
     onCurrentItemChanged: {
-        if (currentItem)
-            currentItem.forceActiveFocus()
-        else
+        if (!currentItem)
             keys.focus = wal.focus = postMortem.focus = focus = false
+        else if (requested.length === 0)  // a lesson's question keeps the keyboard
+            currentItem.forceActiveFocus()
     }
     Keys.onEscapePressed: {
         const field = Window.activeFocusItem as TextInput

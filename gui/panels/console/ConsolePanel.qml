@@ -16,6 +16,7 @@ Item {
     id: root
 
     required property Session session
+    property bool offersExamples: true  // a lesson says what to type
     readonly property bool recorded: session.phase === Session.Replay
 
     function focusInput() { input.forceActiveFocus() }
@@ -39,7 +40,8 @@ Item {
 
     EmptyState {
         anchors.centerIn: output
-        visible: shell.empty
+        z: 1  // the empty list would take the clicks
+        visible: shell.empty && (root.offersExamples || !shell.available)
         title: root.recorded ? qsTr("This is a recording") : shell.available ? qsTr("No commands yet") : qsTr("Cannot find raftariumctl")
         text: root.recorded ? qsTr("The console needs a running cluster. Open a cluster to run commands.")
             : shell.available ? qsTr("Try one of these commands. Press Tab to complete a word, or ↑ to recall earlier commands.")

@@ -367,8 +367,7 @@ QString LessonPlayer::whyNoAction(const control::Action* action) const {
 QString LessonPlayer::whyNoCommand(const QString& line) const {
     if (state() != Task || !m_runner->run().current().isDirected()) return {};
     const lesson::Run& run = m_runner->run();
-    if (!run.current().typed) return tr("This step needs another action: %1").arg(action());
-    if (lesson::isSameCommandLine(line.toStdString(), run.action().en)) return {};
+    if (lesson::mayTypeInstead(line.toStdString(), run.action().en)) return {};
     return tr("That was not run. This step needs: %1").arg(action());
 }
 

@@ -133,7 +133,15 @@ void addRowHitAreas(const MatrixFrame& frame, std::size_t place, bool tooltips, 
     if (!hasFacet(row.node, observe::Facet::log)) return;
     for (const MatrixColumn& column : frame.columns) {
         const observe::LogEntry* entry = row.node->log.find(column.index);
-        if (!entry) continue;
+        if (!entry) {
+            // An empty cell stands for the entry that belongs there, which is the one in the first row.
+            const observe::NodeState* first = frame.view.rows.front().node;
+            if (const observe::LogEntry* missing = first ? first->log.find(column.index) : nullptr)
+                output.hitAreas.push_back({.rect = frame.cell(place, column),
+                                           .node = row.id,
+                                           .subject = observe::EntryRef{missing->index, missing->term}});
+            continue;
+        }
         const QString tooltip =
             !tooltips ? QString()
             : column.index == frame.view.foldedIndex
