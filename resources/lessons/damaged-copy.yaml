@@ -45,8 +45,8 @@ steps:
     point: ["client Alice", "at {bad} entry put price = 200"]
   - wait: "alarms > 0"
     say:
-      en: "{bad}’s store differs from the leader’s, so the CORRUPT alarm is on. We enabled the hash check that finds this; by default, etcd doesn’t."
-      zh_CN: "{bad} 的存储与领导者的不同，于是出现了 CORRUPT 告警。发现它的哈希检查是我们打开的，etcd 默认不做。"
+      en: "{bad}’s store differs from the leader’s, so the CORRUPT alarm is on. etcd finds this by comparing hashes, if that check is enabled."
+      zh_CN: "{bad} 的存储与领导者的不同，于是出现了 CORRUPT 告警。etcd 靠比较哈希来发现这种情况，但这项检查默认不开启。"
     header: [leader]
     term: {en: "alarm", zh_CN: "告警"}
     point: ["alarms", "at {leader} stored price", "at {bad} stored price"]
@@ -78,8 +78,8 @@ steps:
     wait: "alarms == 0 and calm and mended == '200'"
     within: 60s
     say:
-      en: "{bad} rejoined without data, rebuilt its store from the leader’s log, and now returns {mended}. Writes are accepted again."
-      zh_CN: "{bad} 不带数据重新加入，用领导者的日志重建了存储，应答是 {mended}。写入也恢复了。"
+      en: "{bad} now returns {mended}, and writes are accepted again. A node that rejoins without data rebuilds its store from the leader."
+      zh_CN: "{bad} 现在的应答是 {mended}，写入也恢复了。节点不带数据重新加入时，会从领导者那里重建存储。"
     show: {picture: ring, tab: console}
     point: ["client Alice", "client Bob"]
 review:

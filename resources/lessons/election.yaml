@@ -82,8 +82,8 @@ steps:
     done: "process(boss) == 'running'"
     wait: "process(boss) == 'running' and calm and role(boss) == 'follower' and leader == a"
     say:
-      en: "Votes, appends and heartbeats carry their sender’s term. As soon as {boss} saw a higher one, it stepped down and became a follower."
-      zh_CN: "投票、追加和心跳消息都带着发送者的任期。{boss} 一得知有更高的任期，就下台成了跟随者。"
+      en: "{boss} is now a follower in term {term}. Votes, appends and heartbeats carry a term, and a leader that sees a higher one steps down."
+      zh_CN: "{boss} 现在是任期 {term} 的跟随者。投票、追加和心跳消息都带着任期，领导者一看到更高的任期就下台。"
     point: ["terms", "node {boss}"]
   - remember: {now: "leader", other: "follower"}
     task:

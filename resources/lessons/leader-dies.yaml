@@ -64,8 +64,8 @@ steps:
     wait: "leader == a and last(a) > known + 1"
     hold: timers
     say:
-      en: "{a} doesn’t know where {b}’s log ends. It guesses that their logs are the same, and sends only its newest entry. This is a probe."
-      zh_CN: "{a} 不知道 {b} 的日志到哪里为止，就先假定两份日志相同，只发出最新的条目。这叫探测（probe）。"
+      en: "{a} sends {b} only entry {last(a)}. A new leader first guesses that a follower’s log is the same as its own. This is a probe."
+      zh_CN: "{a} 只给 {b} 发了条目 {last(a)}。新领导者总是先假定跟随者的日志和自己的相同，这叫探测（probe）。"
     term: {en: "probe", zh_CN: "探测"}
     point: ["at {a} message append to {b}", "log {b}"]
   - ask: {en: "The append also names the entry before the new one, which {b} lacks. What does {b} do?", zh_CN: "这条追加消息还注明了前一个条目，而 {b} 没有它。{b} 会怎么做？"}

@@ -28,8 +28,8 @@ steps:
     wait: "leader != '' and leader != boss and commit(leader) == last(leader)"
     within: 60s
     say:
-      en: "The heartbeats were stuck behind the data, so {leader} timed out and took over. That is how a new member can starve the heartbeats."
-      zh_CN: "心跳被堵在数据后面，于是 {leader} 超时并接任了领导者。新成员就是这样把心跳挤掉的。"
+      en: "No heartbeat from {boss} got through, so {leader} took over. A new member that takes all the bandwidth can starve the heartbeats like this."
+      zh_CN: "{boss} 的心跳发不出去，于是 {leader} 接任了领导者。新成员如果占满了带宽，就会这样把心跳挤掉。"
     header: [leader]
     point: ["node {leader}", "node {boss}"]
   - do: ["heal"]

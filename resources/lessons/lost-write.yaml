@@ -28,8 +28,8 @@ steps:
     do: ["play lost-write 6"]
     wait: "process(n2) == 'running' and entry(n2, 'put x = 1') == 0"
     say:
-      en: "n2 had x = 1 only in memory, so the entry is gone. Only n1 still has it."
-      zh_CN: "n2 只把 x = 1 存在内存里，所以断电后就没了。现在只有 n1 还有它。"
+      en: "x = 1 is gone from n2’s log, and only n1 has it. A power failure erases whatever wasn’t synced."
+      zh_CN: "n2 的日志里没有 x = 1 了，现在只有 n1 还有它。断电会抹掉所有没落盘的内容。"
     point: ["entry put x = 1"]
   - task:
       en: "Lose the acknowledged write: get a node elected that lacks x = 1. You can time out nodes, and click messages to deliver them."

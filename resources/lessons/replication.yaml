@@ -90,18 +90,18 @@ steps:
     wait: "commit(a) < entry(a, 'put x = 5')"
     hold: timers
     say:
-      en: "{a}’s cell is still only outlined. A follower can’t count the other disks, so it has to be told, and we are holding {boss}’s messages to {a}."
-      zh_CN: "{a} 的格子还是空心的。跟随者不知道有几个节点存下了它，只能等通知，而 {boss} 发给 {a} 的消息被我们暂扣了。"
+      en: "{a}’s cell is still only outlined. A follower can’t count the other disks, so it has to be told by the leader."
+      zh_CN: "{a} 的格子还是空心的。跟随者不知道有几个节点存下了它，只能等领导者通知。"
     show: {picture: logs}
     point: ["at {a} entry put x = 5"]
-  - first: {en: "We let {boss}’s messages reach {a}.", zh_CN: "我们让 {boss} 的消息送到 {a}。"}
+  - first: {en: "We have been holding {boss}’s messages to {a}. Now we let them through.", zh_CN: "{boss} 发给 {a} 的消息一直被我们暂扣着，现在放行。"}
     do: ["hold {boss} {a} --off"]
     wait: "applied(a) >= entry(a, 'put x = 5')"
     hold: timers
     say:
-      en: "Appends and heartbeats carry the leader’s commit index. That’s how {a} has learned that x = 5 is committed."
-      zh_CN: "追加消息和心跳都带着领导者的提交索引。{a} 就是这样得知 x = 5 已经提交的。"
-    point: ["at {a} entry put x = 5"]
+      en: "{a} now knows that x = 5 is committed. Every append and heartbeat carries the leader’s commit index."
+      zh_CN: "{a} 现在知道 x = 5 已经提交了。每条追加消息和心跳都带着领导者的提交索引。"
+    point: ["at {a} entry put x = 5", "at {boss} message heartbeat to {a}"]
   - first: {en: "A client reads x from {boss}.", zh_CN: "一个客户端向 {boss} 读 x。"}
     do: ["at {boss} get x as seen"]
     wait: "seen == '5'"
@@ -145,8 +145,8 @@ steps:
       - ["pause {a}", "pause {b}", "pause {c}", {refused: "at {leader} get x as never"}]
     wait: "(in_touch < majority or hanging >= majority) and (last(leader) > commit(leader) or (leader == '' and waiting > 0))"
     say:
-      en: "The write is stuck. The client gets “request timed out” after a few seconds, but the write may still be committed later."
-      zh_CN: "写入卡住了。几秒后客户端会收到“request timed out”，但这次写入以后仍可能提交。"
+      en: "The write is stuck without a quorum. A client gives up on such a write after a few seconds, but it may still be committed later."
+      zh_CN: "凑不齐多数派，写入就卡住了。客户端几秒之后会放弃等待，但这次写入以后仍可能提交。"
     point: ["entry put"]
 review:
   - ask: {en: "Whose disks count toward the majority?", zh_CN: "哪些磁盘计入多数派？"}

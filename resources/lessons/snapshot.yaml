@@ -107,8 +107,8 @@ steps:
     do: ["heal", "start"]
     wait: "process(b) == 'running' and wal_snapshot(b) > behind and applied(b) >= top"
     say:
-      en: "{b} has installed a snapshot in place of the entries it missed, and now follows the leader’s log from there."
-      zh_CN: "{b} 安装了一份快照，用它代替错过的条目，从那里继续跟随领导者的日志。"
+      en: "{b} has installed a snapshot in place of the entries it missed."
+      zh_CN: "{b} 安装了一份快照，用它代替错过的条目。"
     header: [leader]
     show: {select: "{b}", layers: ["snapshot", "tape"], accent: "snapshot"}
     point: ["layer snapshot"]

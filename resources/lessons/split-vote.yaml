@@ -30,7 +30,7 @@ steps:
     term: {en: "votes", zh_CN: "选票"}
     show: {timers: on}
     point: ["votes"]
-  - first: {en: "{first_one} comes back. Then we set up the next election.", zh_CN: "我们重启 {first_one}，然后安排下一次选举。"}
+  - first: {en: "{first_one} comes back. Then we freeze the timers, to set up the next election.", zh_CN: "我们重启 {first_one}，然后冻结计时器，安排下一次选举。"}
     do: ["start --node {first_one}"]
     wait: "running == 5 and calm"
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)", old: "term"}
@@ -38,8 +38,8 @@ steps:
     wait: "process(boss) == 'stopped'"
     hold: timers
     say:
-      en: "We froze the timers, killed the leader and cut three links, all on purpose. Look at who can still reach whom."
-      zh_CN: "我们特意冻结了计时器，杀死了领导者，还切断了三条链路。看看谁还能联系到谁。"
+      en: "We killed the leader and cut three links, on purpose. Look at who can still reach whom."
+      zh_CN: "我们特意杀死了领导者，还切断了三条链路。看看谁还能联系到谁。"
     point: ["node {a}", "node {b}"]
   - ask: {en: "{a}’s timer runs out. How many votes will it get, including its own?", zh_CN: "如果 {a} 的计时器走完，算上自己的一票，它能得到几票？"}
     pick: number
@@ -93,8 +93,8 @@ steps:
     done: "cut_links == 0"
     wait: "leader != '' and leader != boss"
     say:
-      en: "Each timer was reset to a random timeout. This time {leader} won a majority and became leader for term {term(leader)}."
-      zh_CN: "每个计时器都重新随机设定。这次 {leader} 得到了多数票，成了任期 {term(leader)} 的领导者。"
+      en: "This time {leader} won a majority and became leader for term {term}. Timeouts are random, so a tie rarely repeats."
+      zh_CN: "这一次 {leader} 得到多数票，成了任期 {term} 的领导者。超时时间是随机的，所以很少连续平票。"
     point: ["timers", "tally"]
   - remember: {one: "leader", two: "follower(1)", three: "follower(2)"}
     task:

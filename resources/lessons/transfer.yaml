@@ -48,8 +48,8 @@ steps:
     do: ["at {next} put x 2"]
     wait: "process(boss) == 'paused' and disks_with('put x = 2') == 2 and commit(next) >= entry(next, 'put x = 2')"
     say:
-      en: "A client has written x = 2 without any delay, although {boss} is offline."
-      zh_CN: "{boss} 虽然停着，客户端写入 x = 2 却没有任何停顿。"
+      en: "A client has written x = 2 through {next}, although {boss} is frozen. No election was needed."
+      zh_CN: "{boss} 冻结着，客户端仍通过 {next} 写入了 x = 2，也不需要重新选举。"
     point: ["client Alice", "node {boss}"]
   - ask: {en: "{next} tries to transfer leadership back to the frozen {boss}. Who is the leader afterward?", zh_CN: "{next} 试图把领导权交还给冻结中的 {boss}。之后谁是领导者？"}
     pick: node
@@ -76,8 +76,8 @@ steps:
       - ["kill {next}", "resume {boss}"]
     wait: "leader == boss and calm and stopped == 0"
     say:
-      en: "{boss} is the leader again. This is how a rolling upgrade of etcd works, one node at a time."
-      zh_CN: "{boss} 又当上了领导者。etcd 的滚动升级就是这样逐个节点进行的。"
+      en: "Leadership has moved back to {boss}. A rolling upgrade of etcd uses such transfers, one node at a time."
+      zh_CN: "领导权又回到了 {boss}。etcd 的滚动升级就是这样，一次移交、升级一个节点。"
     point: ["node {boss}"]
 review:
   - ask: {en: "What does the leader do with writes during a transfer?", zh_CN: "移交期间，领导者怎样处理写入？"}

@@ -8,10 +8,10 @@ cluster: {nodes: 3, without: one-vote-a-term}
 steps:
   - do: ["play two-leaders 0"]
     say:
-      en: "We have removed one rule: these three nodes vote for any candidate that asks. Every message is held until we deliver it."
-      zh_CN: "这三个节点少了一条规则，所以谁来请求就投给谁。每条消息都要等我们放行。"
+      en: "We have removed one rule: these three nodes vote for any candidate that asks."
+      zh_CN: "这三个节点少了一条规则，所以谁来请求就投给谁。"
     point: ["flags missing-rule"]
-  - first: {en: "Both n1 and n2 time out. n1’s RequestVote reaches n3 first.", zh_CN: "n1 和 n2 的计时器都走完了。n1 的 RequestVote 先到 n3。"}
+  - first: {en: "Messages wait until we deliver them. Both n1 and n2 time out, and n1’s RequestVote reaches n3 first.", zh_CN: "每条消息都要等我们放行。我们让 n1 和 n2 都超时，n1 的 RequestVote 先到 n3。"}
     do: ["play two-leaders 4"]
     wait: "role(n1) == 'leader' and role(n2) == 'candidate'"
     say:

@@ -29,8 +29,8 @@ steps:
       - {en: "An empty value, because the key is hidden.", zh_CN: "得到空值，因为这个键被隐藏了。", position: 1}
     do: ["at n1 get exam/1 --client Anonymous as seen", "at n1 user root chalk"]
     say:
-      en: "It gets “{seen}”. The users and roles exist, but they aren’t enforced until authentication is enabled."
-      zh_CN: "客户端读到了“{seen}”。用户和角色都有了，但在启用身份认证之前，没有人检查它们。"
+      en: "It gets “{seen}”. Users and roles aren’t enforced until authentication is enabled."
+      zh_CN: "客户端读到了“{seen}”。在启用身份认证之前，用户和角色都不起作用。"
     term: {en: "authentication", zh_CN: "身份认证"}
     point: ["client Anonymous", "auth"]
   - task:

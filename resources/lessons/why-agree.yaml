@@ -46,8 +46,8 @@ steps:
     do: [{until: "calm"}, "at n1 get x as seen"]
     wait: "seen == '8'"
     say:
-      en: "x is {seen}. The value was safe on disk, but no one could read it while n1 was down."
-      zh_CN: "x 是 {seen}：磁盘保住了它，但 n1 宕机期间，谁也读不到它。"
+      en: "x is {seen}. A single node keeps its data through a crash, but it can’t answer while it is down."
+      zh_CN: "x 是 {seen}。单个节点宕机后数据还在，但宕机期间谁也读不到。"
     point: ["client Alice"]
   - first: {en: "A second node joins, with its own disk.", zh_CN: "第二个节点加入，它有自己的磁盘。"}
     do: ["add"]
@@ -72,8 +72,8 @@ steps:
     wait: "roles('leader') == 0 and process(second) == 'stopped'"
     hold: timers
     say:
-      en: "n1 stops accepting writes, because {second} might just be unreachable. If both carried on alone, x could end up with two values."
-      zh_CN: "n1 不再接受写入：{second} 也许还活着，只是网线断了。如果两边各写各的，x 就可能有两个值。"
+      en: "n1 no longer leads, because {second} might just be unreachable. If both carried on alone, x could end up with two values."
+      zh_CN: "n1 不再是领导者：{second} 也许还活着，只是网线断了。如果两边各写各的，x 就可能有两个值。"
     point: ["members", "node n1"]
   - first: {en: "{second} comes back, and a third node joins.", zh_CN: "我们重启 {second}，再加入第三个节点。"}
     do: ["start --node {second}", {until: "running == 2 and calm"}, "add"]

@@ -46,8 +46,8 @@ steps:
     show: {layers: ["nodes", "commit"], accent: "commit"}
     point: ["entry put x = 5"]
   - say:
-      en: "Then {boss} applies the entry to its store, in memory, and responds. The store is saved to a file, the backend, only later. We’ve stalled that."
-      zh_CN: "接着，{boss} 把条目应用到内存中的存储，并应答客户端。存储稍后才保存到后端（backend）文件，我们暂停了这一步。"
+      en: "Then {boss} applies the entry to its store, in memory. The store is saved to a file, the backend, only later. We’ve stalled that."
+      zh_CN: "接着，{boss} 把条目应用到内存中的存储。存储稍后才保存到后端（backend）文件，我们暂停了这一步。"
     show: {layers: [stores], accent: stores}
     point: ["key x = 5"]
   - first: {en: "A client writes a = 1.", zh_CN: "一个客户端写入 a = 1。"}
@@ -124,8 +124,8 @@ steps:
     wait: "logs_with('put y = 6') == 3 and logs_with('put z = 7') == 3 and disks_with('put y = 6') == 0"
     hold: timers
     say:
-      en: "We have stalled every fsync. {now} has written y = 6 to its file, but the fsync hasn’t finished. z = 7 is still waiting in its memory."
-      zh_CN: "我们卡住了所有 fsync。{now} 已经把 y = 6 写进文件，但 fsync 还没完成。z = 7 还在它的内存里等着。"
+      en: "{now}’s fsync hasn’t finished, so y = 6 and z = 7 are not yet synced. During an fsync, later entries wait in a node’s memory."
+      zh_CN: "{now} 的 fsync 还没完成，所以 y = 6 和 z = 7 都还没落盘。fsync 进行期间，后来的条目要在节点的内存里等着。"
     show: {picture: "disk", select: "{now}", layers: ["tape"], keys: ["y"]}
     point: ["entry put y = 6", "entry put z = 7"]
   - ask: {en: "We kill all three nodes again, before any fsync completes. Does y = 6 survive?", zh_CN: "fsync 还没完成，我们就再次杀死全部三个节点。y = 6 还在吗？"}
@@ -154,8 +154,8 @@ steps:
     do: ["disk heal n1", "disk heal n2", "disk heal n3", "start"]
     wait: "running == 3 and calm and disks_with('put y = 6') == 3 and logs_with('put z = 7') == 0"
     say:
-      en: "y = 6 is now committed, and z = 7 is in no WAL. Neither client got a response, so neither can tell what became of its write."
-      zh_CN: "y = 6 现在提交了，z = 7 则不在任何 WAL 里。两个客户端都没有收到应答，所以都不知道自己的写入结局如何。"
+      en: "y = 6 is now committed. Neither client got a response, so neither can tell what became of its write."
+      zh_CN: "y = 6 现在提交了。两个客户端都没有收到应答，所以都不知道自己的写入结局如何。"
     show: {layers: ["commit"], accent: "commit"}
     point: ["entry put y = 6", "client Alice", "client Bob"]
   - remember: {last_one: "revision"}
@@ -176,6 +176,7 @@ steps:
       zh_CN: "0x6b 是键 k，0x39 是值 9。记录里没有“已提交”的标记，因为写下它的时候，条目还没有提交。"
     show: {tab: console, layers: ["record"], accent: "record", keys: ["k"]}
     point: ["layer record"]
+  # The entry is selected only after the answer, when the read has given `found` a value.
   - remember: {place: "entry(leader, 'put x = 5')"}
     ask: {en: "This is the WAL workspace. Find the record of your first write, x = 5. What is its index?", zh_CN: "这是 WAL 工作区。找到你第一次写入 x = 5 的那条记录。它的索引是多少？"}
     pick: number
@@ -183,10 +184,11 @@ steps:
       - {value: "{place}", right: "place == place", expected: true}
       - {value: "{place + 1}", right: "place == place + 1"}
       - {value: "{place + 2}", right: "place == place + 2"}
+    do: ["at {leader} get x as found"]
     say:
       en: "x = 5 is entry {place}. Select any record to see what its fields mean, and what it did to the store."
       zh_CN: "x = 5 是条目 {place}。选中任意一条记录，就能看到各字段的含义，以及它对存储做了什么。"
-    show: {workspace: wal, layers: [tape], keys: [x]}
+    show: {workspace: wal, layers: [tape], keys: [x], entry: "place * (found == '5')"}
     point: ["layer tape"]
 review:
   - ask: {en: "When can a follower acknowledge an entry?", zh_CN: "跟随者什么时候可以确认一个条目？"}
