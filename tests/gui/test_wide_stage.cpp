@@ -131,6 +131,9 @@ private slots:
         QVERIFY(user.click("faultsButton"));
         AWAIT(user.stage().scene().frame().board == nullptr && user.stage().layout().columns > 0);
         VERIFY_LAYOUT("narrow");
+        QQuickItem* const band = user.window()->findChild<QQuickItem*>("caption")->parentItem();
+        band->setProperty("instruction", "n2 commits course/room = H-104 (entry 10), which a majority has stored");
+        VERIFY_LAYOUT("narrow-caption");
     }
 };
 

@@ -27,7 +27,7 @@ using FieldNames = std::set<std::string>;
 const FieldNames kHarmless{
     // Keys.
     "BasicOperation.key", "BasicOperation.range_end", "Compare.key", "Compare.range_end", "KeyChanged.key",
-    "KeyRead.key", "KeyRead.range_end", "ReadServed.key", "ViewChoice.keys", "WatcherMoved.key",
+    "KeyRead.key", "KeyRead.range_end", "ReadServed.key", "Target.name", "ViewChoice.keys", "WatcherMoved.key",
     "WatcherMoved.range_end", "WatcherState.key", "WatcherState.range_end",
     // Names, versions and addresses.
     "ActionTaken.by", "ClientStatus.name", "Member.client_urls", "Member.name", "Member.peer_urls", "NodeIdentity.name",
@@ -36,8 +36,8 @@ const FieldNames kHarmless{
     "ActionTaken.error", "ClientRequest.error", "ClientStatus.error", "Lifecycle.text", "ProcessChanged.text",
     "RoleChanged.reason", "StreamEnded.reason", "WatcherMoved.reason",
     // What a teacher or a lesson's author wrote for the audience.
-    "Caption.lesson", "Mark.text", "Said.en", "Said.zh_cn", "Target.kind", "Target.node", "ViewChoice.accent",
-    "ViewChoice.layers", "ViewChoice.node", "ViewChoice.view",
+    "Caption.lesson", "Mark.text", "Said.en", "Said.zh_cn", "Target.node", "ViewChoice.accent", "ViewChoice.layers",
+    "ViewChoice.node", "ViewChoice.view",
     // These depend on the kind of action. tests/control/test_redacted_actions.cpp checks each field of each kind.
     "ActionTaken.json", "ActionTaken.line"};
 
@@ -62,6 +62,8 @@ void fillField(protobuf::Message& message, const protobuf::FieldDescriptor* fiel
                                round, filled);
         case protobuf::FieldDescriptor::CPPTYPE_STRING: {
             const std::string name = std::string(field->containing_type()->name()) + "." + std::string(field->name());
+            // A target's kind is one of a few words. aCaptionPointsAtNoValue() checks the names of the other kinds.
+            if (name == "Target.kind") return access.SetString(&message, field, "stored");
             filled.insert(name);
             return repeated ? access.AddString(&message, field, markerOf(name))
                             : access.SetString(&message, field, markerOf(name));
@@ -177,6 +179,15 @@ private slots:
         std::string bytes;
         QVERIFY(observe::withoutValues(observe::createMemoryWriter(bytes, {}))->add(1, batch).ok());
         QCOMPARE(bytes.find("5ec2e7"), bytes.npos);
+    }
+
+    // Nothing says whether such a target holds a value.
+    void aTargetOfAnUnknownKindIsDropped() {
+        TraceRecord record;
+        auto* const target = record.mutable_caption()->mutable_view()->add_targets();
+        target->set_kind("from-a-newer-version");
+        target->set_name("5ec2e7");
+        QVERIFY(captionOf(record)->view.targets.empty());
     }
 
     void aCaptionPointsAtNoValue() {

@@ -30,8 +30,8 @@ CaptionFrame {
         font.pixelSize: root.letters
         font.weight: Font.Medium
         wrapMode: Text.Wrap
-        maximumLineCount: 2
-        // A sentence that is too long for two lines gets smaller rather than losing its end.
+        maximumLineCount: root.width < 600 * Theme.u ? 3 : 2  // between two open panels
+        // A sentence that is too long for its lines gets smaller rather than losing its end.
         fontSizeMode: Text.Fit
         minimumPixelSize: Theme.bodySize
         Accessible.role: Accessible.StaticText

@@ -154,7 +154,7 @@ Item {
         }
         function test_theConsoleByKeyboard() {
             const panel = createTemporaryObject(consoleComponent, root)
-            const input = Find.field(panel, "command")
+            const input = Find.field(panel, "etcdctl or raftariumctl command")
             verify(input.enabled, "raftariumctl is not built")
             input.forceActiveFocus()
             keySequence("m,e")
