@@ -91,10 +91,14 @@ private slots:
         const observe::Message message = fixture.cluster->held()->front();
         const std::string sender = fixture.nameOf(message.from);
         QVERIFY(fixture.apply(control::ResolveHeld{{sender, message.key.counter, 0}, control::HeldAction::drop}));
-        const control::Past past = fixture.past();
-        const std::string title = control::currentRunTitle(past, past.branches.at(0)).english();
-        QVERIFY2(title.starts_with(sender + "'s ") && title.ends_with(fixture.nameOf(message.to) + " was dropped"),
-                 title.c_str());
+        // The message's kind and receiver come from the sender's telemetry, which may still be on its way.
+        std::string title;
+        const auto namesTheMessage = [&] {
+            const control::Past past = fixture.past();
+            title = control::currentRunTitle(past, past.branches.at(0)).english();
+            return title.starts_with(sender + "'s ") && title.ends_with(fixture.nameOf(message.to) + " was dropped");
+        };
+        QTRY_VERIFY2_WITH_TIMEOUT(namesTheMessage(), title.c_str(), 30'000);
     }
 
     void aNodeThatRunsOutOfSpaceIsNoMismatch() {
