@@ -8,6 +8,7 @@
 #include <absl/strings/str_split.h>
 
 #include <algorithm>
+#include <array>
 
 namespace raftarium::lesson {
 namespace directed_task {
@@ -56,8 +57,11 @@ std::vector<std::string> comparableWords(const std::string& line) {
 }
 
 bool onlyReads(const std::vector<std::string>& words) {
-    return (!words.empty() && (words[0] == "get" || words[0] == "help")) ||
-           (words.size() > 1 && words[0] != "put" && words[0] != "del" && (words[1] == "list" || words[1] == "status"));
+    // After another command, such as put or lock, "list" and "status" are names.
+    constexpr std::array kGroups{"alarm", "auth", "cluster", "endpoint", "lease", "member", "role", "snapshot", "user"};
+    if (!words.empty() && (words[0] == "get" || words[0] == "help")) return true;
+    return words.size() > 1 && std::ranges::count(kGroups, words[0]) > 0 &&
+           (words[1] == "list" || words[1] == "status");
 }
 
 bool sendsRequest(const Command& command) {
@@ -74,11 +78,8 @@ bool contributesTo(const Command& command, const control::Action* action, const 
     if (directed_task::sendsRequest(taken)) return directed_task::sendsRequest(command);
     if (isActionOf<Partition, CutLink>(taken)) return directed_task::cutsNoOtherLink(taken, command, state);
     if (isActionOf<HealAll, HealLink>(taken)) return isActionOf<HealAll, HealLink>(command);
-    if (const auto* message = taken.action<ResolveHeld>()) {
-        const auto* link = command.action<HoldLink>();
-        return link != nullptr && !link->hold && link->from == message->message.node &&
-               message->action == HeldAction::deliver;
-    }
+    if (const auto* link = taken.action<HoldLink>())
+        return command.action<HoldLink>() != nullptr && *command.action<HoldLink>() == *link;
     if (const auto* added = taken.action<AddNode>())
         return command.action<AddNode>() != nullptr && *command.action<AddNode>() == *added;
     if (isActionOf<StartNode>(taken) && isActionOf<StartAll>(command)) return true;
@@ -94,11 +95,13 @@ bool mayTypeInstead(const std::string& line, const std::string& wanted) {
 }
 
 bool isDoneAlready(const Command& command, const observe::ClusterState& state) {
-    if (!isActionOf<control::KillNode, control::StartNode>(command)) return false;
-    return std::ranges::any_of(state.nodes, [&command](const auto& node) {
-        const bool isDown = node.second.process == observe::ProcessState::stopped;
+    using namespace control;
+    if (!isActionOf<KillNode, StartNode, PauseNode, ResumeNode>(command)) return false;
+    const auto fault =
+        isActionOf<KillNode, StartNode>(command) ? observe::ProcessState::stopped : observe::ProcessState::paused;
+    return std::ranges::any_of(state.nodes, [&](const auto& node) {
         return !node.second.left && command.nodeNames() == std::vector{node.second.name} &&
-               isDown == isActionOf<control::KillNode>(command);
+               (node.second.process == fault) == isActionOf<KillNode, PauseNode>(command);
     });
 }
 

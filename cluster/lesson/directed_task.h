@@ -11,7 +11,7 @@ namespace raftarium::lesson {
 
 // Returns true if `action` does what `command` does, or a part of it. `action` is null for a client's request.
 bool contributesTo(const Command& command, const control::Action* action, const observe::ClusterState& state);
-// Returns true if the command would stop or start a node that the student has already stopped or started.
+// Returns true if the command would kill, start, freeze or resume a node, and the student has already done that.
 bool isDoneAlready(const Command& command, const observe::ClusterState& state);
 
 // Returns true if `line` is `wanted`, apart from the program's name, quotes and the form of its flags. A command that

@@ -103,6 +103,9 @@ private slots:
         row("add --learner", "add --learner", true);
         row("add --learner", "add", false);
         row("heal", "heal n1 n2", true);
+        row("hold n1 n3 --off", "hold n1 n3 --off", true);
+        row("hold n1 n3 --off", "hold n1 n2 --off", false);
+        row("hold n1 n3 --off", "hold n1 n3", false);
         row("at n1 put x 1", "put x 1", true);
     }
     void aDirectedTaskAllowsOnlyItsAction() {
@@ -123,19 +126,27 @@ private slots:
         for (const char* line : {"get x", "get x --rev=3", "get 2 --rev=x", "put x --rev=2"})
             QVERIFY2(!mayTypeInstead(line, "etcdctl get x --rev=2"), line);
         QVERIFY(mayTypeInstead("get x --write-out json", "etcdctl get x -w=json"));
-        for (const char* line : {"put 1 x", "put list 1", "del status"})
+        for (const char* line : {"put 1 x", "put list 1", "del status", "lock status", "elect list a"})
             QVERIFY2(!mayTypeInstead(line, "etcdctl put x 1"), line);
         QVERIFY(mayTypeInstead("get x", "etcdctl put x 1") && mayTypeInstead("alarm list", "etcdctl alarm disarm"));
     }
 
     void nextSkipsWhatTheStudentHasDone() {
-        Run run = runOf(directedTask("kill n1, kill n2"));
-        observe::ClusterState state = modelCluster();
-        nodeOf(state, 1).process = observe::ProcessState::stopped;
-        run.update(state, kSecondNs);
-        run.showSolution();
-        QVERIFY(!run.takeCommand());
-        QCOMPARE(run.takeCommand()->line, std::string("kill n2"));
+        using enum observe::ProcessState;
+        for (const auto& [verb, before, after] : {std::tuple("kill", running, stopped),
+                                                  {"start --node", stopped, running},
+                                                  {"pause", running, paused},
+                                                  {"resume", paused, running}}) {
+            const std::string remaining = verb + std::string(" n2");
+            Run run = runOf(directedTask(verb + (" n1, " + remaining)));
+            observe::ClusterState state = modelCluster();
+            nodeOf(state, 1).process = after;
+            nodeOf(state, 2).process = before;
+            run.update(state, kSecondNs);
+            run.showSolution();
+            QVERIFY2(!run.takeCommand(), verb);
+            QCOMPARE(run.takeCommand()->line, remaining);
+        }
     }
 
     void mistakesInTheFileAreNamed_data() {

@@ -358,9 +358,23 @@ QString LessonPlayer::whyNoAction(const control::Action* action) const {
         return tr("Nodes cannot be controlled while a schedule is playing.");
     if (run.phase() == Phase::question)
         return tr("Answer the question first. You can control the cluster once the answer is revealed.");
-    if (!run.allows(action))
+    const std::optional<control::Action> release = asLinkRelease(action);
+    if (!run.allows(release ? &*release : action))
         return tr("This step needs another action: %1").arg(lessonText(run.action(), m_catalog.language()));
     return {};
+}
+
+// A lesson cannot know a message's number, so it names the link whose messages are to be delivered.
+std::optional<control::Action> LessonPlayer::asLinkRelease(const control::Action* action) const {
+    const auto* const held = std::get_if<control::ResolveHeld>(action);
+    if (held == nullptr || held->action != control::HeldAction::deliver) return std::nullopt;
+    const observe::ClusterState& shown = m_session.view();
+    const observe::TimeNs atNs = m_session.player()->atNs();
+    for (const observe::Flight& flight : m_session.history().flights(atNs, atNs))
+        if (flight.message.key.counter == held->message.counter &&
+            shown.nameOf(flight.message.from) == held->message.node)
+            return control::HoldLink{.from = held->message.node, .to = shown.nameOf(flight.message.to), .hold = false};
+    return std::nullopt;
 }
 
 // Later steps count on exactly the writes that a directed task asks for.

@@ -100,6 +100,7 @@ public:
     // Opens a lesson by name, number or path, and replays it up to `step`. open() shows errors as a notice.
     Q_INVOKABLE void open(const QString& source, int step = 1, bool onEtcd = false);
     base::Status tryOpen(const QString& source, int step = 1, bool onEtcd = false);
+    QString whyNoAction(const control::Action* action) const;  // empty if the lesson allows the action now
     // Returns the options for the etcd cluster if the open lesson shows one beside its own cluster.
     std::optional<control::CreateOptions> besideCluster() const;
     // Call this once the requested cluster is up and the session shows it. `beside` shows the etcd cluster, if any.
@@ -249,7 +250,7 @@ private:
     void startAnnouncedStep();
     void queueNext();
     bool skipConfirmed();
-    QString whyNoAction(const control::Action* action) const;
+    std::optional<control::Action> asLinkRelease(const control::Action* action) const;
     QString whyNoCommand(const QString& line) const;
     bool takeAsAnswer(observe::NodeId node, const observe::Subject& subject);
 
