@@ -136,7 +136,7 @@ struct Lesson {
     bool besideEtcd = false;
     bool raftariumOnly = false;  // the author says that the lesson would not work or not be true on etcd
     std::string played;          // the schedule of the first "play" command, if there is one
-    std::vector<PlanPart> plan;  // for one class period
+    std::vector<PlanPart> plan;  // for teaching it to a class
     std::vector<Misconception> misconceptions;
     std::vector<Step> steps;  // ends with the review questions
 

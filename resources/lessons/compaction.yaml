@@ -128,10 +128,9 @@ review:
       - {en: "Their revisions might no longer match.", zh_CN: "它们的修订版本可能会不一致。", position: 1}
     say: {en: "Defragment one node at a time, and do the leader last.", zh_CN: "应逐个节点整理碎片，最后整理领导者。"}
 plan:
-  - {minutes: 5, en: "Ask the class what happens to the space when you delete a file from a full disk.", zh_CN: "从满的磁盘上删除一个文件：空间到哪里去了？"}
-  - {minutes: 20, en: "Run the lesson. Write the file size and the size in use on the board at each step.", zh_CN: "上这一课，把每一步的文件大小和使用量写在黑板上。"}
+  - {minutes: 3, en: "Ask the class what happens to the space when you delete a file from a full disk.", zh_CN: "从满的磁盘上删除一个文件：空间到哪里去了？"}
+  - {minutes: 10, en: "Run the lesson. Write the file size and the size in use on the board at each step.", zh_CN: "上这一课，把每一步的文件大小和使用量写在黑板上。"}
   - {minutes: 10, en: "Plan a maintenance schedule for a cluster. How often should each step run, and in what order?", zh_CN: "为集群制订维护计划：多久一次，按什么顺序？"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "Compaction makes the file smaller.", zh_CN: "压缩会让文件变小。"}
     right: {en: "Compaction frees pages inside the file. Only defragmentation shrinks the file itself.", zh_CN: "它只在文件内部腾出空闲页。只有碎片整理才让文件变小。"}

@@ -111,10 +111,9 @@ review:
       zh_CN: "损坏的节点当上领导者后，它的快照还可能把损坏传给其他节点。"
     replay: 4
 plan:
-  - {minutes: 10, en: "Which kinds of faults can Raft tolerate, and which can’t it?", zh_CN: "Raft 能容忍哪些故障，不能容忍哪些？"}
-  - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}
+  - {minutes: 5, en: "Which kinds of faults can Raft tolerate, and which can’t it?", zh_CN: "Raft 能容忍哪些故障，不能容忍哪些？"}
+  - {minutes: 6, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 10, en: "Try it yourself: run raftariumctl cluster damage, then etcdctl endpoint hashkv --cluster.", zh_CN: "动手做一遍：raftariumctl cluster damage，再执行 etcdctl endpoint hashkv --cluster。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "The majority will outvote a corrupt value.", zh_CN: "多数派会否决错误的值。"}
     right: {en: "A read gets its value from a single node’s store. There is no vote on the result.", zh_CN: "读到的值只来自一个存储，没有谁对它投票。"}

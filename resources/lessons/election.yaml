@@ -126,10 +126,9 @@ review:
       - {en: "Two leaders can win the same term.", zh_CN: "同一任期可能选出两个领导者。", position: 1}
     say: {en: "The cluster may be briefly unavailable, but it never loses data. Timing affects availability, not safety.", zh_CN: "集群可能暂时不可用，但不会丢数据：时序只影响可用性，不影响安全性。"}
 plan:
-  - {minutes: 5, en: "Watch the rings for a minute. What refills them?", zh_CN: "看一分钟圆环。是什么把它们重新填满？"}
-  - {minutes: 20, en: "Run the lesson. Let a student take the controls for the task.", zh_CN: "上这一课；到任务时请一名学生操作。"}
+  - {minutes: 3, en: "Watch the rings for a minute. What refills them?", zh_CN: "看一分钟圆环。是什么把它们重新填满？"}
+  - {minutes: 8, en: "Run the lesson. Let a student take the controls for the task.", zh_CN: "上这一课；到任务时请一名学生操作。"}
   - {minutes: 10, en: "Switch the pace to the Raft paper’s timing, then to etcd’s. What changes, and what stays the same?", zh_CN: "把节奏换成论文的，再换成 etcd 的：什么没变，什么变了？"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "The old leader appoints the new one.", zh_CN: "新领导者由旧领导者指定。"}
     right: {en: "Leaders are always elected. Even a leadership transfer just tells a follower to start an election right away.", zh_CN: "由选票产生。即使是移交，也只是让某个跟随者立即请求投票。"}

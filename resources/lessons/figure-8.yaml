@@ -206,10 +206,9 @@ review:
       - {en: "{d}’s commit index was higher.", zh_CN: "{d} 的提交索引比它的更高。", position: 2}
     say: {en: "{d}’s last entry has a higher term, so its log counts as more up to date.", zh_CN: "{d} 的最后一个条目任期更高，所以它的日志算是比较新的。"}
 plan:
-  - {minutes: 10, en: "Draw Figure 8 of the paper on the board, up to panel (c). What could happen next?", zh_CN: "在黑板上画出论文的图 8，画到 (c) 为止。接下来可能发生什么？"}
-  - {minutes: 20, en: "Run the lesson. Write each node’s term next to its name, since the terms decide every vote. The large values are only there to make x = old travel separately from the entries after it.", zh_CN: "上这一课。把任期写在名字旁边：每次投票都由它决定。两个很大的值只有一个用处：让 x = old 先到，后面的条目留在下一条消息里。"}
+  - {minutes: 5, en: "Draw Figure 8 of the paper on the board, up to panel (c). What could happen next?", zh_CN: "在黑板上画出论文的图 8，画到 (c) 为止。接下来可能发生什么？"}
+  - {minutes: 10, en: "Run the lesson. Write each node’s term next to its name, since the terms decide every vote. The large values are only there to make x = old travel separately from the entries after it.", zh_CN: "上这一课。把任期写在名字旁边：每次投票都由它决定。两个很大的值只有一个用处：让 x = old 先到，后面的条目留在下一条消息里。"}
   - {minutes: 5, en: "Complete the figure together. Panel (d) is what the class just saw, and panel (e) shows when it is safe to commit.", zh_CN: "一起把图补全：(d) 就是刚才看到的，(e) 是可以安全提交的情形。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "An entry that is on a majority of disks can’t be lost.", zh_CN: "多数磁盘上都有的内容不会丢。"}
     right: {en: "The entry can be lost as long as a node whose last entry has a higher term could still win an election. Only committed entries are safe.", zh_CN: "只要日志末尾任期更高的节点还可能当选，就可能丢。已提交的才不会丢。"}

@@ -125,10 +125,9 @@ review:
       en: "By default, a request can be at most 1.5 MiB. Each write is a single log entry, so a large one holds up all the writes behind it."
       zh_CN: "一个请求默认最大 1.5 MiB。一次写入就是一个日志条目，太大就会挡住后面的写入。"
 plan:
-  - {minutes: 10, en: "How would you find a word in a diary? How would an index at the back help?", zh_CN: "怎样在日记里找一个词？末尾加上索引会怎样？"}
-  - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}
+  - {minutes: 5, en: "How would you find a word in a diary? How would an index at the back help?", zh_CN: "怎样在日记里找一个词？末尾加上索引会怎样？"}
+  - {minutes: 7, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 10, en: "Inspect the rows directly with raftariumctl db dump.", zh_CN: "直接看看这些行：raftariumctl db dump。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "The database file maps keys to values.", zh_CN: "文件里是从键到值的映射。"}
     right: {en: "The file maps revisions to records. The mapping from keys to revisions is kept in memory.", zh_CN: "文件里是从修订版本到记录的映射。从键到修订版本的映射在内存里。"}

@@ -146,10 +146,9 @@ review:
       - {en: "Yes, it may apply entries in any order.", zh_CN: "可以，它还能打乱应用条目的顺序。", position: 2}
     say: {en: "The guarantee covers what is applied at each index, not when it is applied.", zh_CN: "这条保证说的是每个索引上应用什么，而不是什么时候应用。"}
 plan:
-  - {minutes: 5, en: "Which promises must a bank keep even when its computers fail?", zh_CN: "银行的电脑出故障时，哪些承诺仍然必须兑现？"}
-  - {minutes: 20, en: "Run the lesson. Keep the names of the five guarantees on the board.", zh_CN: "上这一课；把五个名称写在黑板上。"}
+  - {minutes: 3, en: "Which promises must a bank keep even when its computers fail?", zh_CN: "银行的电脑出故障时，哪些承诺仍然必须兑现？"}
+  - {minutes: 8, en: "Run the lesson. Keep the names of the five guarantees on the board.", zh_CN: "上这一课；把五个名称写在黑板上。"}
   - {minutes: 10, en: "In groups, work out which guarantee would break if nodes could vote twice in one term.", zh_CN: "分组讨论：如果节点在一个任期里可以投两次票，会破坏哪条保证？"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "Raft guarantees that there is always a leader.", zh_CN: "Raft 保证始终有领导者。"}
     right: {en: "Raft guarantees at most one leader per term, not at least one. Without a quorum, no leader can be elected.", zh_CN: "Raft 保证的是一个任期最多有一个领导者，而不是至少有一个。没有多数派，就选不出领导者。"}

@@ -97,10 +97,9 @@ review:
       - {en: "Yes, but it can’t commit any writes.", zh_CN: "算，不过只能读取，不能提交写入。"}
     say: {en: "The node elects itself and commits entries on its own. It just can’t tolerate any failures.", zh_CN: "它选自己，独自提交。只是不能容忍任何故障。"}
 plan:
-  - {minutes: 10, en: "Create the certificates by hand, as described in cluster/COURSE.md.", zh_CN: "按照 cluster/COURSE.md 手工制作证书。"}
-  - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}
+  - {minutes: 5, en: "Create the certificates by hand, as described in cluster/COURSE.md.", zh_CN: "按照 cluster/COURSE.md 手工制作证书。"}
+  - {minutes: 7, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 10, en: "Break the setup with the wrong CA, an expired certificate and the wrong host name. Read the error you get each time.", zh_CN: "分别用错误的 CA、过期的证书和错误的主机名试一试，阅读每次的错误信息。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "TLS determines what a client can read.", zh_CN: "TLS 决定客户端可以读什么。"}
     right: {en: "TLS encrypts the connection, and limits who can connect only if the node requires client certificates. Users and roles determine what a client can do.", zh_CN: "TLS 加密连接；只有节点要求出示客户端证书时，它才限制谁能连接。客户端能做什么，由用户和角色决定。"}

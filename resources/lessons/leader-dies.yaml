@@ -166,10 +166,9 @@ review:
       - {en: "Its writes go straight to a standby leader.", zh_CN: "写入立刻转给了备用领导者。", position: 2}
     say: {en: "Acknowledged writes are safe. An unacknowledged write may still take effect, so retrying it blindly could apply it twice.", zh_CN: "得到应答的写入不会丢。没有得到应答的写入仍可能生效，所以盲目重试可能写入两次。"}
 plan:
-  - {minutes: 5, en: "Ask the class what a new leader needs to know before it can take over.", zh_CN: "提问：继任者必须知道什么？"}
-  - {minutes: 20, en: "Run the lesson. After the first reveal, ask students to explain the result.", zh_CN: "上这一课；第一次揭晓后追问为什么。"}
+  - {minutes: 3, en: "Ask the class what a new leader needs to know before it can take over.", zh_CN: "提问：继任者必须知道什么？"}
+  - {minutes: 9, en: "Run the lesson. After the first reveal, ask students to explain the result.", zh_CN: "上这一课；第一次揭晓后追问为什么。"}
   - {minutes: 10, en: "In pairs, compare the last entries of six logs and rank the logs by how up to date they are.", zh_CN: "两人一组：比较六份日志的结尾并排序。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "The node with the longest log wins.", zh_CN: "日志最长的节点当选。"}
     right: {en: "The winner’s log must be at least as up to date as those of a majority, comparing the last entry’s term first and then the length. It doesn’t have to be the most up-to-date log in the cluster.", zh_CN: "当选者的日志至少要和多数派的一样新：先比最后一个条目的任期，相同才比长度。它不必是所有日志里最新的。"}

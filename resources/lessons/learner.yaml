@@ -148,10 +148,9 @@ review:
       en: "This is called joint consensus. Raft supports it, but etcd doesn’t use it."
       zh_CN: "这就是联合共识。Raft 支持联合共识，但 etcd 没有采用。"
 plan:
-  - {minutes: 5, en: "A new colleague takes part in a vote on their first day. What could go wrong?", zh_CN: "新同事第一天就参加表决。可能出什么问题？"}
-  - {minutes: 20, en: "Run the lesson. Watch the voter groups in the Members tab.", zh_CN: "上这一课；观察“成员”标签页里的投票组。"}
+  - {minutes: 3, en: "A new colleague takes part in a vote on their first day. What could go wrong?", zh_CN: "新同事第一天就参加表决。可能出什么问题？"}
+  - {minutes: 10, en: "Run the lesson. Watch the voter groups in the Members tab.", zh_CN: "上这一课；观察“成员”标签页里的投票组。"}
   - {minutes: 10, en: "On paper, plan how to replace all three machines with no downtime.", zh_CN: "在纸上计划：不停机地更换全部三台机器。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "A stopped member no longer counts toward the cluster size.", zh_CN: "成员停掉以后，就不算在总数里了。"}
     right: {en: "A member counts until it is removed. The quorum is a majority of all voters, not just the ones that are running.", zh_CN: "没有移除，就一直算在内：多数派按全部投票成员算，不按正在运行的算。"}

@@ -123,10 +123,9 @@ review:
       - {en: "No renewal while they are written", zh_CN: "一直写入就不用续约", position: 1}
     say: {en: "You renew the lease, not the individual keys.", zh_CN: "续的是租约，不是键。"}
 plan:
-  - {minutes: 5, en: "Think of a parking meter. Who checks whether your time is up, and whose clock counts?", zh_CN: "想想停车计时器：谁来检查是否超时？以谁的时钟为准？"}
-  - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}
+  - {minutes: 3, en: "Think of a parking meter. Who checks whether your time is up, and whose clock counts?", zh_CN: "想想停车计时器：谁来检查是否超时？以谁的时钟为准？"}
+  - {minutes: 7, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 10, en: "On paper, design a system of three workers in which exactly one is active at a time.", zh_CN: "在纸上设计：三个工作进程，始终只有一个在工作。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "A lease is enough to make a lock safe.", zh_CN: "有了租约，锁就是安全的。"}
     right: {en: "A paused client may wake up after its lease has expired. Its writes still need to be checked, for example against the key’s revision.", zh_CN: "暂停的客户端可能醒得太晚。它写的内容必须检查，例如用键的修订版本（revision）。"}

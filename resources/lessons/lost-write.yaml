@@ -93,10 +93,9 @@ review:
       en: "Raft assumes that data really is durable once fsync returns."
       zh_CN: "Raft 假定 fsync 返回时，数据确实已经落盘。"
 plan:
-  - {minutes: 10, en: "Where is your data after write() returns? And after fsync()?", zh_CN: "write() 之后字节在哪里？fsync() 之后呢？"}
-  - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}
+  - {minutes: 5, en: "Where is your data after write() returns? And after fsync()?", zh_CN: "write() 之后字节在哪里？fsync() 之后呢？"}
+  - {minutes: 6, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 10, en: "Assign the exercise: raftariumctl exercise run unsynced-write.", zh_CN: "布置练习：raftariumctl exercise run unsynced-write。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "A write is safe enough once a majority has it in memory.", zh_CN: "多数派的内存里都有，就够安全了。"}
     right: {en: "A single power failure can turn that majority into a minority.", zh_CN: "一次断电就能让这个多数派变成少数派。"}

@@ -167,10 +167,9 @@ review:
       - {en: "Writes on the side without the old leader", zh_CN: "没有原领导者的那一边的写入", position: 1}
     say: {en: "Losing the larger data center would stop all writes, which is why clusters are often spread across three sites.", zh_CN: "如果失去的是较大的机房，全部写入都会停止：所以集群通常分布在三个机房。"}
 plan:
-  - {minutes: 5, en: "Split the class into two groups that can’t talk to each other. Who gets to decide where to have lunch?", zh_CN: "把班级分成两半，互相不能说话。谁来决定午饭？"}
-  - {minutes: 25, en: "Run the lesson. Let a student draw the partitions.", zh_CN: "上这一课；由一名学生来划分区。"}
+  - {minutes: 3, en: "Split the class into two groups that can’t talk to each other. Who gets to decide where to have lunch?", zh_CN: "把班级分成两半，互相不能说话。谁来决定午饭？"}
+  - {minutes: 10, en: "Run the lesson. Let a student draw the partitions.", zh_CN: "上这一课；由一名学生来划分区。"}
   - {minutes: 5, en: "On the timeline, compare how the terms change with and without PreVote.", zh_CN: "在时间轴上比较：打开和关闭 PreVote 时，任期各是怎样变化的。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "When a partition heals, the data from the two sides is merged.", zh_CN: "分区修复后，两边的数据会合并。"}
     right: {en: "The minority side couldn’t commit anything, so there is nothing to merge.", zh_CN: "其中一边什么也提交不了，所以没有可合并的。"}

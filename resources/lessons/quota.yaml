@@ -111,10 +111,9 @@ review:
       - {en: "Overwriting the existing keys", zh_CN: "只覆盖已有的键而不新建"}
     say: {en: "Set --auto-compaction-retention, because even an overwrite adds a version. More nodes don’t help, because each stores all the data.", zh_CN: "请设置 --auto-compaction-retention，因为覆盖已有的键也会多出一个版本。每个节点都存全部内容，增加节点没有用。"}
 plan:
-  - {minutes: 5, en: "When a mailbox fills up, who notices, and when?", zh_CN: "邮箱满了。谁会发现，什么时候？"}
-  - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}
+  - {minutes: 3, en: "When a mailbox fills up, who notices, and when?", zh_CN: "邮箱满了。谁会发现，什么时候？"}
+  - {minutes: 7, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 10, en: "Write up the four steps as a runbook that uses etcdctl.", zh_CN: "把四个步骤写成操作手册，使用 etcdctl。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "Deleting keys is enough to make a full store writable again.", zh_CN: "删除键之后，满的存储就能写了。"}
     right: {en: "You also have to compact, defragment and disarm the alarm.", zh_CN: "还要压缩、整理碎片，并解除告警。"}

@@ -24,7 +24,7 @@ steps:
   - ask: {en: "A client reads x with an ordinary, linearizable read. Which node would say that x doesn’t exist?", zh_CN: "客户端以默认的线性一致方式读取 x。哪个节点会说 x 不存在？"}
     pick: node
     choices:
-      - {value: "n1", right: "light != ''", expected: true}
+      - {value: "n1", right: "read_result(n1, 'x') == 'absent'", expected: true}
       - {value: "n2"}
       - {value: "n3"}
       - {en: "None of them", zh_CN: "哪个都不会"}
@@ -40,8 +40,7 @@ steps:
       - ["at n2 get x --serializable as seen"]
       - ["at n1 get x --serializable as seen"]
     done: "read_result(n1, 'x') == 'absent' and not read_serializable(n1)"
-    do: ["play read-from-yesterday as light"]
-    wait: "light == 'reads-are-current'"
+    wait: "read_result(n1, 'x') == 'absent' and not read_serializable(n1)"
     say:
       en: "n1 reports that x doesn’t exist. Nothing is wrong with the logs, yet the client got a stale read, so a safety check turns red."
       zh_CN: "n1 应答说没有 x。每份日志都没有问题，客户端却得到了旧的应答：一项安全检查变红了。"
@@ -93,10 +92,9 @@ review:
       en: "That requests a serializable read. Any node can serve it immediately, but the value may be stale."
       zh_CN: "这是可串行化读（serializable）：任何节点都能立刻应答，但给出的可能是旧值。"
 plan:
-  - {minutes: 10, en: "How can a leader find out that it has been replaced?", zh_CN: "领导者怎样才能发现自己已被取代？"}
-  - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}
+  - {minutes: 5, en: "How can a leader find out that it has been replaced?", zh_CN: "领导者怎样才能发现自己已被取代？"}
+  - {minutes: 6, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 10, en: "Show the other half of the rule: raftarium --schedule new-leader-reads.", zh_CN: "演示这条规则的另一半：raftarium --schedule new-leader-reads。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "A response from the leader is always up to date.", zh_CN: "领导者的应答一定是最新的。"}
     right: {en: "That’s true only if the node is still the leader, and it can’t know that without asking the others.", zh_CN: "前提是它仍是领导者，而这一点不问其他节点就无法知道。"}

@@ -124,10 +124,9 @@ review:
       - {en: "No, it needs an empty entry of its own.", zh_CN: "不可以，每次读都要一个空条目。", position: 1}
     say: {en: "The leader records its commit index, confirms its leadership with a quorum, and serves the read once that index is applied.", zh_CN: "领导者记下提交索引，由多数派确认它仍是领导者；等到应用了这个索引，再应答读取。"}
 plan:
-  - {minutes: 5, en: "Someone hands you yesterday’s newspaper and says it’s today’s. How could you tell?", zh_CN: "你在昨天的报纸上读“今天”的新闻。怎样才能发现？"}
-  - {minutes: 20, en: "Run the lesson. Pause when there are two leaders, and let students work out which one can commit.", zh_CN: "上这一课。在出现两个领导者时停下：让学生找出谁能提交。"}
+  - {minutes: 3, en: "Someone hands you yesterday’s newspaper and says it’s today’s. How could you tell?", zh_CN: "你在昨天的报纸上读“今天”的新闻。怎样才能发现？"}
+  - {minutes: 8, en: "Run the lesson. Pause when there are two leaders, and let students work out which one can commit.", zh_CN: "上这一课。在出现两个领导者时停下：让学生找出谁能提交。"}
   - {minutes: 10, en: "Run etcdctl get x on both sides of the partition, with --consistency=s and then --consistency=l.", zh_CN: "用 etcdctl：在两边分别执行 get x --consistency=s 和 =l。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "Reading from the leader always returns the latest value.", zh_CN: "从领导者读到的一定最新。"}
     right: {en: "That’s true only if a quorum confirms that the node is still the leader.", zh_CN: "只有多数派确认它仍是领导者时才如此。"}

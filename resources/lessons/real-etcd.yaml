@@ -81,8 +81,8 @@ review:
     say: {en: "etcd has the same timers, but they exist only in its memory, where the proxy can’t see them.", zh_CN: "etcd 也有同样的计时器，但它们只存在于内存中，代理看不到。"}
     replay: 3
 plan:
-  - {minutes: 5, en: "Ask the class which parts of the earlier lessons they expect to differ in real etcd.", zh_CN: "问一问学生：前几课的内容，哪些在真正的 etcd 里可能不一样？"}
-  - {minutes: 15, en: "Run the lesson, and compare the two clusters after each step.", zh_CN: "上这一课，每一步之后比较两个集群。"}
+  - {minutes: 3, en: "Ask the class which parts of the earlier lessons they expect to differ in real etcd.", zh_CN: "问一问学生：前几课的内容，哪些在真正的 etcd 里可能不一样？"}
+  - {minutes: 6, en: "Run the lesson, and compare the two clusters after each step.", zh_CN: "上这一课，每一步之后比较两个集群。"}
   - {minutes: 25, en: "Create a cluster with the etcd engine, and let students kill and partition its nodes.", zh_CN: "用 etcd 引擎新建一个集群，让学生杀死节点、划出网络分区。"}
 misconceptions:
   - wrong: {en: "A production system must use a different algorithm from the one in the paper.", zh_CN: "生产系统用的算法肯定和论文里的不一样。"}

@@ -170,10 +170,9 @@ review:
       en: "If the next leader doesn’t have the entry, it may be overwritten."
       zh_CN: "下一个领导者如果没有它，它就可能被覆盖。"
 plan:
-  - {minutes: 5, en: "Ask the class when an email counts as sent: when it’s written, when it’s handed off, or when it’s read?", zh_CN: "提问：邮件什么时候算发出？写好时、交出时，还是被读到时？"}
-  - {minutes: 20, en: "Run the lesson. Before each reveal, have students vote, discuss for two minutes, and vote again.", zh_CN: "上这一课。先投票，讨论两分钟，再投一次，然后揭晓。"}
+  - {minutes: 3, en: "Ask the class when an email counts as sent: when it’s written, when it’s handed off, or when it’s read?", zh_CN: "提问：邮件什么时候算发出？写好时、交出时，还是被读到时？"}
+  - {minutes: 9, en: "Run the lesson. Before each reveal, have students vote, discuss for two minutes, and vote again.", zh_CN: "上这一课。先投票，讨论两分钟，再投一次，然后揭晓。"}
   - {minutes: 10, en: "Switch to the Logs view. Ask students to explain what outlined cells, filled cells and dots mean.", zh_CN: "切换到“日志”视图，请学生解释空心格、实心格和圆点各表示什么。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "An entry must reach a majority of the followers.", zh_CN: "多数跟随者要有它。"}
     right: {en: "It must reach a majority of all voters, and the leader is one of them.", zh_CN: "是多数投票成员，领导者也算在内。"}

@@ -143,10 +143,9 @@ review:
     say: {en: "All nodes assign the same revisions, so a client can compare revisions that come from different nodes.", zh_CN: "各节点分配的修订版本一致，所以客户端可以比较来自不同节点的修订版本。"}
     show: {layers: ["chart"]}
 plan:
-  - {minutes: 5, en: "Who here uses version control? How useful would it be without the history?", zh_CN: "谁用过版本控制？如果没有旧版本，它会是什么样？"}
-  - {minutes: 20, en: "Run the lesson. Let a student type the commands.", zh_CN: "上这一课，请一名学生输入命令。"}
+  - {minutes: 3, en: "Who here uses version control? How useful would it be without the history?", zh_CN: "谁用过版本控制？如果没有旧版本，它会是什么样？"}
+  - {minutes: 8, en: "Run the lesson. Let a student type the commands.", zh_CN: "上这一课，请一名学生输入命令。"}
   - {minutes: 10, en: "In the Keys tab, drag the slider back through the revisions.", zh_CN: "在“键”标签页里往回拖动滑块，逐个查看修订版本。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "Each key has its own revision counter.", zh_CN: "修订版本是某个键的编号。"}
     right: {en: "The revision counter belongs to the whole store. The per-key counter is called the version.", zh_CN: "修订版本属于整个存储。每个键自己的计数叫版本（version）。"}

@@ -97,10 +97,9 @@ review:
       - {en: "Disks with a very large capacity", zh_CN: "容量非常大的磁盘"}
     say: {en: "etcd’s hardware guide calls fast disks the most critical factor for performance and stability, because every write waits for fsync.", zh_CN: "etcd 的硬件指南说，快速的磁盘是性能和稳定性最关键的因素，因为每次写入都要等 fsync。"}
 plan:
-  - {minutes: 5, en: "How long does an fsync take on this machine? Check the chart in the Node tab.", zh_CN: "这台机器的一次 fsync 要多久？看看“节点”标签页里的曲线。"}
-  - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}
+  - {minutes: 3, en: "How long does an fsync take on this machine? Check the chart in the Node tab.", zh_CN: "这台机器的一次 fsync 要多久？看看“节点”标签页里的曲线。"}
+  - {minutes: 6, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 10, en: "In pairs, work out when an entry is committed if fsync takes 1, 2, 3, 50 and 90 ms on the five nodes.", zh_CN: "两人一组：五个节点的 fsync 分别用时 1、2、3、50 和 90 毫秒。条目什么时候提交？"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "The leader must have an entry on its own disk before it can commit it.", zh_CN: "领导者必须先把条目存到自己的磁盘才能提交。"}
     right: {en: "In Raft, the leader’s disk counts the same as any other, so a quorum of followers is enough. An etcd leader, however, does wait for its own disk.", zh_CN: "按 Raft，它的磁盘和别的一样，只算一份；没有它，也能凑成多数派。etcd 的领导者则确实要等自己的磁盘。"}

@@ -137,10 +137,9 @@ review:
       zh_CN: "条目先提交再应用，所以快照不需要回滚。"
     replay: 5
 plan:
-  - {minutes: 5, en: "You’ve missed a month of meetings. Do you read the minutes of every meeting, or just ask for a summary?", zh_CN: "你错过了一个月的会议记录。你会全部读完，还是问现在的情况？"}
-  - {minutes: 20, en: "Run the lesson. Let a student take the controls for the task.", zh_CN: "上这一课；到任务时请一名学生操作。"}
+  - {minutes: 3, en: "You’ve missed a month of meetings. Do you read the minutes of every meeting, or just ask for a summary?", zh_CN: "你错过了一个月的会议记录。你会全部读完，还是问现在的情况？"}
+  - {minutes: 7, en: "Run the lesson. Let a student take the controls for the task.", zh_CN: "上这一课；到任务时请一名学生操作。"}
   - {minutes: 10, en: "What does it cost the leader to send a 2 GiB snapshot? Consider etcd’s defaults: it takes a snapshot every 10,000 entries (100,000 before 3.6) and keeps the last 5,000.", zh_CN: "发送 2 GiB 的快照会让领导者付出什么？看看 etcd 的默认值：每 10,000 个条目一次（3.6 之前是 100,000 个），保留 5,000 个。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "The log is the database, so none of it can be deleted.", zh_CN: "日志就是数据库，所以不能删除任何内容。"}
     right: {en: "The store is the database. Once it has been saved up to some index, the log entries up to that index can be discarded.", zh_CN: "存储才是数据库。它保存到某个索引之后，日志就可以忘掉那之前的条目。"}

@@ -137,10 +137,9 @@ review:
     say: {en: "A split vote only delays the election. Committed entries are not affected.", zh_CN: "选票瓜分只会推迟选举。已提交的内容不受影响。"}
     replay: 6
 plan:
-  - {minutes: 10, en: "Have four students vote between two candidates until one wins. What helps break the tie?", zh_CN: "让四名学生给两个候选人投票，直到有人当选。什么办法有用？"}
-  - {minutes: 15, en: "Run the lesson. Point out that the split vote is staged, and explain why.", zh_CN: "上这一课。说明选票瓜分是特意安排的，以及为什么。"}
+  - {minutes: 5, en: "Have four students vote between two candidates until one wins. What helps break the tie?", zh_CN: "让四名学生给两个候选人投票，直到有人当选。什么办法有用？"}
+  - {minutes: 6, en: "Run the lesson. Point out that the split vote is staged, and explain why.", zh_CN: "上这一课。说明选票瓜分是特意安排的，以及为什么。"}
   - {minutes: 10, en: "Step through the messages in the term with the split vote. Which nodes rejected which candidate?", zh_CN: "逐条查看那个任期的消息：谁拒绝了谁？"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "An odd number of nodes prevents split votes.", zh_CN: "节点数为奇数就不会选票瓜分。"}
     right: {en: "Votes can still split if a node is down or if there are three candidates.", zh_CN: "并非如此：可能有节点缺席，也可能有三个候选人。"}

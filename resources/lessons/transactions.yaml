@@ -167,10 +167,9 @@ review:
       - {en: "It resends the write, and trusts a failed compare.", zh_CN: "原样重发，比较失败就是没生效。", position: 1}
     say: {en: "Once the resent write gets a response, the first one can no longer take effect, so the marker settles it. A read alone could come too early.", zh_CN: "重发的请求得到应答后，第一次请求就不可能再生效，这时标记键才能说明结果。只读不重发，可能读得太早。"}
 plan:
-  - {minutes: 5, en: "Have two students update the same number on the board, closing their eyes between reading the number and writing the new one.", zh_CN: "两名学生修改黑板上的同一个数字，读和写之间闭上眼睛。"}
-  - {minutes: 20, en: "Run the lesson.", zh_CN: "上这一课。"}
+  - {minutes: 3, en: "Have two students update the same number on the board, closing their eyes between reading the number and writing the new one.", zh_CN: "两名学生修改黑板上的同一个数字，读和写之间闭上眼睛。"}
+  - {minutes: 11, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 10, en: "Write the same transaction with etcdctl txn.", zh_CN: "用 etcdctl txn 写出同样的操作。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "Consensus alone prevents lost updates.", zh_CN: "有了共识就不会丢失更新。"}
     right: {en: "Consensus only puts writes in order. You need a condition to check that a write is still valid when it is applied.", zh_CN: "共识只给写入排顺序。一次写入能否跟在另一次之后，要由条件来决定。"}

@@ -94,10 +94,9 @@ review:
       en: "Two leaders need three votes each, or six in total. Five nodes can cast six votes if just one of them votes twice."
       zh_CN: "两个领导者各要三票，共六票。五个节点里只要有一个投两次就够了。"
 plan:
-  - {minutes: 10, en: "Have five students vote between two candidates, and let one student vote for both.", zh_CN: "让五名学生从两人里选一个，允许其中一名学生举两只手。"}
-  - {minutes: 15, en: "Run the lesson.", zh_CN: "上这一课。"}
+  - {minutes: 5, en: "Have five students vote between two candidates, and let one student vote for both.", zh_CN: "让五名学生从两人里选一个，允许其中一名学生举两只手。"}
+  - {minutes: 6, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 10, en: "Show what happens when a vote is forgotten: raftarium --schedule forgotten-vote.", zh_CN: "演示忘掉的一票：raftarium --schedule forgotten-vote。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "Requiring a majority is enough to guarantee a single leader.", zh_CN: "只要求多数票，就能保证只有一个领导者。"}
     right: {en: "That only works if no node is counted in two majorities in the same term.", zh_CN: "还要保证同一个任期里，没有谁被算进两个多数派。"}

@@ -103,10 +103,9 @@ review:
       - {en: "The keys, minus the forbidden values.", zh_CN: "去掉了部分值的全部键。", position: 2}
     say: {en: "etcd never silently filters a range, because the client would mistake the partial result for the whole.", zh_CN: "etcd 不会悄悄过滤范围里的键，否则客户端会把部分结果误当成全部。"}
 plan:
-  - {minutes: 5, en: "Who is allowed into which rooms in this building? How is that recorded?", zh_CN: "在这所学校里，谁可以进哪个房间？这是怎样记录的？"}
-  - {minutes: 20, en: "Run the lesson. Let a student type the commands.", zh_CN: "上这一课，请一名学生输入命令。"}
+  - {minutes: 3, en: "Who is allowed into which rooms in this building? How is that recorded?", zh_CN: "在这所学校里，谁可以进哪个房间？这是怎样记录的？"}
+  - {minutes: 7, en: "Run the lesson. Let a student type the commands.", zh_CN: "上这一课，请一名学生输入命令。"}
   - {minutes: 10, en: "Design the roles for a shop with a checkout, a stockroom and an accounting office. Who needs to write what?", zh_CN: "为一家商店规划角色：收银、库存、财务。谁需要写什么？"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "Keys are protected as soon as you create users.", zh_CN: "有了用户，键就受到保护了。"}
     right: {en: "Keys are protected only once authentication is enabled. Until then, no client has to log in.", zh_CN: "要打开身份认证才行。在那之前，不会问任何人的用户名。"}

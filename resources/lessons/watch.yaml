@@ -226,10 +226,9 @@ review:
       - {en: "Yes, it forwards the watch to the leader.", zh_CN: "可以，它只是把监听转发给领导者。"}
     say: {en: "This means watchers can be spread across all the nodes.", zh_CN: "所以 watcher 可以分布在所有节点上。"}
 plan:
-  - {minutes: 5, en: "Ask the class when polling is better than push notifications, and vice versa.", zh_CN: "反复询问，还是等待通知？各适合什么时候？"}
-  - {minutes: 20, en: "Run the lesson. Keep an eye on the three watcher groups: synced, unsynced and victim.", zh_CN: "上这一课；观察 synced、unsynced 和 victim 三组 watcher。"}
+  - {minutes: 3, en: "Ask the class when polling is better than push notifications, and vice versa.", zh_CN: "反复询问，还是等待通知？各适合什么时候？"}
+  - {minutes: 12, en: "Run the lesson. Keep an eye on the three watcher groups: synced, unsynced and victim.", zh_CN: "上这一课；观察 synced、unsynced 和 victim 三组 watcher。"}
   - {minutes: 10, en: "Kill the node serving a watch and see where the watch resumes.", zh_CN: "杀死正在处理监听的节点，看监听在哪个节点上恢复。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "A slow client loses events.", zh_CN: "慢的客户端会丢失事件。"}
     right: {en: "Its events are queued on the node and sent later. The store keeps all of them until they are compacted.", zh_CN: "事件先在节点上排队，稍后再发。只要没有被压缩，存储里就都还在。"}

@@ -141,10 +141,9 @@ review:
       - {en: "Each cluster has an odd number of nodes.", zh_CN: "集群的节点数是奇数。", position: 1}
     say: {en: "Two groups that each contain more than half must overlap, and the shared node knows what was decided.", zh_CN: "两组都超过一半，就必有重叠：重叠的节点知道已经决定了什么。"}
 plan:
-  - {minutes: 10, en: "Ask the class what would happen to their data if their laptop died right now.", zh_CN: "先问学生：如果这台电脑现在坏了，你的数据在哪里？"}
-  - {minutes: 15, en: "Run the lesson. Have the class vote before each reveal.", zh_CN: "上这一课；每次揭晓前先让大家投票。"}
+  - {minutes: 5, en: "Ask the class what would happen to their data if their laptop died right now.", zh_CN: "先问学生：如果这台电脑现在坏了，你的数据在哪里？"}
+  - {minutes: 6, en: "Run the lesson. Have the class vote before each reveal.", zh_CN: "上这一课；每次揭晓前先让大家投票。"}
   - {minutes: 10, en: "In pairs, draw five nodes and try to find two majorities that don’t overlap. Why is it impossible?", zh_CN: "两人一组：试画出五个节点里两个不重叠的多数派。为什么画不出来？"}
-  - {minutes: 10, en: "Go through the three review questions, then ask what the class would like to break next.", zh_CN: "最后三道题，以及大家接下来想弄坏什么。"}
 misconceptions:
   - wrong: {en: "Adding a node always makes a cluster more fault tolerant.", zh_CN: "每加一个节点，集群都更能容错。"}
     right: {en: "It takes two more nodes to tolerate one more failure. A cluster of three or four nodes tolerates one failure, and a cluster of five tolerates two.", zh_CN: "每多两个节点，才多容忍一个故障：三个和四个都容忍一个，五个容忍两个。"}

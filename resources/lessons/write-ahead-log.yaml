@@ -212,10 +212,9 @@ review:
     say: {en: "A torn record was never acknowledged, so it is safe to drop. If an earlier record is corrupt, the node won’t start.", zh_CN: "残缺的记录从未确认过，所以可以放心丢弃。如果损坏的是更早的记录，节点会拒绝启动。"}
     replay: 5
 plan:
-  - {minutes: 5, en: "Imagine pulling the plug on your computer. What would your text editor remember?", zh_CN: "想象拔掉电源：你的文本编辑器还记得什么？"}
-  - {minutes: 20, en: "Run the lesson. The second question surprises most students, so ask them to explain their answers.", zh_CN: "上这一课。第二题出乎多数人意料：请他们说出理由。"}
+  - {minutes: 3, en: "Imagine pulling the plug on your computer. What would your text editor remember?", zh_CN: "想象拔掉电源：你的文本编辑器还记得什么？"}
+  - {minutes: 14, en: "Run the lesson. The second question surprises most students, so ask them to explain their answers.", zh_CN: "上这一课。第二题出乎多数人意料：请他们说出理由。"}
   - {minutes: 10, en: "In the WAL tab, choose “Damage a copy…”, flip a bit, and read the error message.", zh_CN: "在 WAL 标签页选择“损坏一份副本…”，翻转一个比特，并阅读拒绝的理由。"}
-  - {minutes: 10, en: "Go through the three review questions.", zh_CN: "最后三道题。"}
 misconceptions:
   - wrong: {en: "kill -9 loses any data that hasn’t been fsynced.", zh_CN: "kill -9 会丢失还没有 fsync 的内容。"}
     right: {en: "That only happens if the whole machine goes down. When just the process is killed, as in this lesson, the kernel still writes out its data.", zh_CN: "只有整台机器宕机才会。像本课这样只杀死进程，内核仍会把数据写到磁盘。"}

@@ -299,9 +299,8 @@ private slots:
             QVERIFY2(lesson.questions() >= review + 2, name);  // predictions
             for (const Step& step : lesson.steps)
                 QVERIFY2(step.task.empty() || step.isDirected() || !step.mistakes.empty(), name);
-            int minutes = 0;
-            for (const PlanPart& part : lesson.plan) minutes += part.minutes;
-            QVERIFY2(minutes == 45, name);
+            // The plan has a warm-up, the lesson with its review, and an activity.
+            QVERIFY2(lesson.plan.size() == 3 && lesson.plan[1].minutes == lesson.minutes, name);
             QVERIFY2(!lesson.misconceptions.empty(), name);
         }
     }
