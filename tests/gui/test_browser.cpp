@@ -132,7 +132,7 @@ private slots:
         named("guidedLists")->setProperty("completedExercises", QStringList{"restore"});
         QVERIFY(named("courseProgress")->property("text").toString().startsWith("3 of "));
         QCOMPARE(currentKey(), "lesson/partition");
-        QCOMPARE(named("courseResume")->property("text").toString(), "Resume at step 4");
+        QCOMPARE(named("courseResume")->property("text").toString(), "Resume at step 3");  // after one setup step
         press(Qt::Key_Return);
         QCOMPARE(m_lessons->step(), 4);
     }

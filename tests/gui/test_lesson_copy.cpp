@@ -74,7 +74,7 @@ private slots:
         click("tryItYourself");
         Session* const copy = m_copy->session();
         QVERIFY(copy && item("backToLesson") && !item("lessonChoiceA") && !item("lessonNext"));
-        QVERIFY(shown("copyNote").contains("step 3") && shown("copyNote").contains("new election"));
+        QVERIFY(shown("copyNote").contains("step 2") && shown("copyNote").contains("new election"));
         QTRY_VERIFY_WITH_TIMEOUT(copy->controllable() && holds(*copy, "leader != '' and exists(leader, 'x')"),
                                  kWithinMs);
         QTRY_VERIFY_WITH_TIMEOUT(holds(*copy, "process(n5) == 'stopped' and entry(n5, 'put x = 1') > 0"), kWithinMs);

@@ -192,6 +192,43 @@ private slots:
         QVERIFY2(m_lessons->step() == 4 && pane("inspectorShown"), "but not what the student opened");
     }
 
+    void setupStepsHaveNoNumber() {
+        open(
+            "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm}\n  - {say: One}\n  - {do: [put x 1]}\n  - {say: "
+            "Two}\n");
+        const auto header = [this] { return item("lessonStep")->property("text").toString(); };
+        QVERIFY(reaches(LessonPlayer::Reading));
+        QCOMPARE(header(), "step 1 of 2");
+        m_lessons->advance();
+        QCOMPARE(header(), "step 2 of 2");
+        QTRY_COMPARE_WITH_TIMEOUT(m_lessons->step(), 4, kWithinMs);
+        QCOMPARE(header(), "step 2 of 2");
+    }
+
+    void onlyTheMessageOnTheTasksLinkMayBeDelivered() {
+        open(
+            "cluster: {nodes: 3}\nsteps:\n  - {wait: calm}\n"
+            "  - {remember: {a: leader, b: 'follower(1)', c: 'follower(2)'}, do: ['hold {a} {b}', 'hold {a} {c}'], "
+            "hold: timers}\n"
+            "  - {do: [{background: 'at {a} put x 1'}], wait: \"entry(a, 'put x = 1') > 0\", hold: timers}\n"
+            "  - {task: Deliver, next: '{c}', solution: ['hold {a} {c} --off'], done: 'running == 0', hold: timers}\n");
+        QVERIFY(reaches(LessonPlayer::Task));
+        const std::string wanted = m_lessons->action().toStdString();
+        const auto mayDeliver = [&](bool toWanted) -> std::optional<bool> {
+            const observe::TimeNs atNs = m_session->player()->atNs();
+            for (const observe::Flight& flight : m_session->history().flights(atNs, atNs)) {
+                if (!flight.held || (m_session->view().nameOf(flight.message.to) == wanted) != toWanted) continue;
+                const control::Action deliver =
+                    control::ResolveHeld{{m_session->view().nameOf(flight.message.from), flight.message.key.counter}};
+                return m_lessons->whyNoAction(&deliver).isEmpty();
+            }
+            return std::nullopt;
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(mayDeliver(true).has_value() && mayDeliver(false).has_value(), kWithinMs);
+        QCOMPARE(mayDeliver(true), std::optional(true));
+        QCOMPARE(mayDeliver(false), std::optional(false));
+    }
+
 private:
     static QByteArray question() {
         return "  - {ask: Which one, choices: [{en: This, right: true}, {en: That}], say: This one}\n";

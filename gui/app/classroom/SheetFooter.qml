@@ -20,8 +20,8 @@ Item {
     // Longer captions are shown for longer.
     readonly property int readMs: Math.max(8000,
         Math.min(12000, 80 * lessons.caption.length * (HanLine.chinese ? 3 : 1)))
-    readonly property int captionCount: lessons.lesson.steps - lessons.lesson.setupSteps
-    readonly property int captionNumber: lessons.step - lessons.lesson.setupSteps
+    readonly property int captionCount: lessons.lesson.visibleSteps
+    readonly property int captionNumber: lessons.lesson.numberOf(lessons.step)
     property real share: 0  // fraction of the caption's time that has elapsed
 
     onReadingChanged: share = 0

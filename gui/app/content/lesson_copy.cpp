@@ -54,12 +54,14 @@ void LessonCopy::open() {
     const std::string stem = m_lessonSession.clusterName().toStdString().substr(0, kMaxStemLength);
     m_session.opening(QString::fromStdString(control::unusedClusterName(stem + "-copy")),
                       tr("Copying the lesson’s cluster"));
-    m_step = static_cast<int>(m_lessons.run()->step()) + 1;
+    m_step = m_lessons.lessonRow().numberOf(static_cast<int>(m_lessons.run()->step()) + 1);
     m_exact = m_lessonLink.cluster()->clock()->isInLockstep();
     const bool past = m_lessonSession.player()->past();
     m_shownNs = past ? std::optional(m_lessonSession.player()->atNs()) : std::nullopt;
     m_showedPast = past && !m_exact;
-    if (past && m_exact) m_step = m_lessons.replayedStep() > 0 ? m_lessons.replayedStep() : m_lessons.step();
+    if (past && m_exact)
+        m_step =
+            m_lessons.replayedStep() > 0 ? m_lessons.replayedStep() : m_lessons.lessonRow().numberOf(m_lessons.step());
     m_ruleDisabled = false;
     m_wasPaused = m_lessonSession.time()->clusterPaused();
     // The window changes its session before it changes its layout, so that the lesson's session keeps its view.

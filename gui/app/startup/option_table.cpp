@@ -81,7 +81,9 @@ constexpr KnownOption kOptions[] = {
     {"peer-key", QT_TRANSLATE_NOOP("Options", "Private key for the peer certificate (with --join)."), "file"},
     {"lesson", QT_TRANSLATE_NOOP("Options", "Start the lesson with this name or number, or load a lesson from a file."),
      "lesson"},
-    {"step", QT_TRANSLATE_NOOP("Options", "Start the lesson at this step (default 1)."), "number"},
+    {"step",
+     QT_TRANSLATE_NOOP("Options", "Start the lesson at this step of its file, including setup steps (default 1)."),
+     "number"},
     {"share-url",
      QT_TRANSLATE_NOOP(
          "Options", "Address of your tunnel or HTTPS proxy for a live class. Sharing then listens only on loopback."),

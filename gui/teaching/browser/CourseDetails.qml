@@ -14,7 +14,7 @@ Card {
 
     required property courseItem item
     property int resumeStep: 0
-    signal startRequested(int step)
+    signal startRequested(bool resume)
     signal startOnEtcdRequested()
 
     onItemChanged: page.contentY = 0
@@ -125,7 +125,7 @@ Card {
             primary: true
             text: qsTr("Resume at step %1").arg(root.resumeStep)
             hint: qsTr("Replay the lesson up to the step where you left off, keeping your answers")
-            onClicked: root.startRequested(root.resumeStep)
+            onClicked: root.startRequested(true)
         }
         ActionButton {
             objectName: "courseStart"
@@ -135,7 +135,7 @@ Card {
                 : root.item.kind === CourseCatalog.Exercise ? qsTr("Start exercise")
                 : root.item.kind === CourseCatalog.Puzzle ? qsTr("Start puzzle")
                 : primary ? qsTr("Start lesson") : qsTr("Restart lesson")
-            onClicked: root.startRequested(1)
+            onClicked: root.startRequested(false)
         }
         ActionButton {
             objectName: "courseStartOnEtcd"

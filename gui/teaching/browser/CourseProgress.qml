@@ -7,7 +7,7 @@ import QtQuick
 QtObject {
     id: root
 
-    property var lessons: []    // rows with name, done and leftAt
+    property var lessons: []    // LessonRows
     property var completed: []  // the keys of other completed items
 
     readonly property var doneKeys: completed.concat(lessons.filter(row => row.done).map(row => `lesson/${row.name}`))
@@ -18,10 +18,15 @@ QtObject {
     function countDone(keys: var): int {
         return Array.from(keys).filter(key => root.isDone(key)).length
     }
-    // Returns 0 if the item starts from the beginning.
+    // Returns the step's number as students see it, or 0 if the item starts from the beginning.
     function resumeStep(key: string): int {
-        const step = lessons.find(row => `lesson/${row.name}` === key)?.leftAt ?? 0
-        return step > 1 ? step : 0
+        const row = lessons.find(one => `lesson/${one.name}` === key)
+        const number = row ? row.numberOf(row.leftAt) : 0
+        return number > 1 ? number : 0
+    }
+    // Returns the step of the lesson's file to start at.
+    function startStep(key: string): int {
+        return resumeStep(key) > 0 ? lessons.find(row => `lesson/${row.name}` === key).leftAt : 1
     }
     // Suggests an unfinished lesson, or else the first open item after the last completed lesson.
     function suggest(keys: var): string {

@@ -38,9 +38,9 @@ FullWindowPage {
         grid.jumpTo(ofKind.includes(key) ? key : progress.suggest(ofKind))
         header.field.forceActiveFocus()
     }
-    function start(key: string, step: int) {
+    function start(key: string, resume: bool) {
         if (items[key])
-            startRequested(items[key].kind, items[key].name, Math.max(1, step))
+            startRequested(items[key].kind, items[key].name, resume ? progress.startStep(key) : 1)
     }
     function searchFor(text: string) {
         header.field.text = text
@@ -126,7 +126,7 @@ FullWindowPage {
             progress: root.progress
             onSectionsChanged: reselect.ask()
             onContentHeightChanged: reselect.ask()
-            onActivated: key => root.start(key, root.progress.resumeStep(key))
+            onActivated: key => root.start(key, true)
         }
         NoResults {
             objectName: "noResults"
@@ -145,7 +145,7 @@ FullWindowPage {
             visible: !root.nothingFound
             item: root.items[grid.currentKey] ?? root.items[root.chapters[0].keys[0]]
             resumeStep: root.progress.resumeStep(grid.currentKey)
-            onStartRequested: step => root.start(grid.currentKey, step)
+            onStartRequested: resume => root.start(grid.currentKey, resume)
             onStartOnEtcdRequested: root.startOnEtcdRequested(item.name)
         }
         BrowserFooter {

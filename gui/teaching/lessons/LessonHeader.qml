@@ -53,16 +53,18 @@ Item {
 
             TextLabel {
                 id: stepLabel
-                text: qsTr("step %1 of %2").arg(root.lessons.step).arg(root.lessons.lesson.steps)
+                objectName: "lessonStep"
+                text: qsTr("step %1 of %2").arg(dots.step).arg(dots.steps)
                 quiet: true
                 font.pixelSize: Theme.smallSize
             }
             LessonDots {
+                id: dots
                 anchors.verticalCenter: stepLabel.verticalCenter
                 visible: stepLabel.width + width + (status.visible ? status.width : 0)
                          + 2 * progress.spacing <= root.width
-                step: root.lessons.step
-                steps: root.lessons.lesson.steps
+                step: root.lessons.lesson.numberOf(root.lessons.step)
+                steps: root.lessons.lesson.visibleSteps
             }
             TextLabel {
                 id: status

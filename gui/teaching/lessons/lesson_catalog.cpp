@@ -42,10 +42,11 @@ LessonRow LessonCatalog::describe(const lesson::Lesson& source) const {
     row.about = lessonText(source.about, m_language);
     row.minutes = source.minutes;
     row.steps = static_cast<int>(source.steps.size());
-    const auto hasText = [](const lesson::Step& step) {
-        return !step.say.empty() || !step.first.empty() || !step.ask.empty() || !step.task.empty();
-    };
-    row.setupSteps = static_cast<int>(std::ranges::find_if(source.steps, hasText) - source.steps.begin());
+    for (int number = 1; const lesson::Step& step : source.steps) {
+        if (step.say.empty() && step.first.empty() && step.ask.empty() && step.task.empty())
+            row.setupSteps.append(number);
+        ++number;
+    }
     row.questions = static_cast<int>(source.questions());
     row.done = place.done;
     row.leftAt = std::min(place.step, row.steps);

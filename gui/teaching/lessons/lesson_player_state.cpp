@@ -136,7 +136,7 @@ LessonPlayer::Snapshot LessonPlayer::snapshot() const {
     // The user can move the playhead away from the replayed step.
     const observe::TimeNs atNs = m_session.player()->atNs();
     if (replayed && atNs >= replayed->startNs && atNs <= std::max(replayed->endNs, m_session.player()->beginNs()))
-        out.display.replayedStep = static_cast<int>(replayed->step) + 1;
+        out.display.replayedStep = m_playback.row.numberOf(static_cast<int>(replayed->step) + 1);
     const lesson::Step& step = run.lesson().steps[shownStep()];
     out.display.stageHidden = step.hasNoPicture() && now != Resuming && now != Failed && now != Finished;
     if (m_playback.suspended) return out;

@@ -9,6 +9,8 @@
 #include <QString>
 #include <QtQml/qqmlregistration.h>
 
+#include <algorithm>
+
 namespace raftarium::gui {
 
 // One part of a lesson's plan for a class period.
@@ -43,8 +45,8 @@ struct LessonRow {
     Q_PROPERTY(QString title MEMBER title CONSTANT)
     Q_PROPERTY(QString about MEMBER about CONSTANT)
     Q_PROPERTY(int minutes MEMBER minutes CONSTANT)
-    Q_PROPERTY(int steps MEMBER steps CONSTANT)
-    Q_PROPERTY(int setupSteps MEMBER setupSteps CONSTANT)  // how many leading steps have no text
+    Q_PROPERTY(int steps MEMBER steps CONSTANT)  // in the file
+    Q_PROPERTY(int visibleSteps READ visibleSteps CONSTANT)
     Q_PROPERTY(int questions MEMBER questions CONSTANT)
     Q_PROPERTY(bool done MEMBER done CONSTANT)
     Q_PROPERTY(int leftAt MEMBER leftAt CONSTANT)  // the step to resume at, or 0
@@ -52,8 +54,16 @@ struct LessonRow {
     Q_PROPERTY(QList<raftarium::gui::MisconceptionRow> misconceptions MEMBER misconceptions CONSTANT)
 
 public:
+    int visibleSteps() const { return steps - static_cast<int>(setupSteps.size()); }
+    // Returns the number that students see for a step of the file. A setup step has that of the next visible one.
+    Q_INVOKABLE int numberOf(int step) const {
+        const auto skipped = std::ranges::lower_bound(setupSteps, step) - setupSteps.begin();
+        return std::min(step - static_cast<int>(skipped), visibleSteps());
+    }
+
     QString name, label, title, about;
-    int minutes = 0, steps = 0, setupSteps = 0, questions = 0;
+    int minutes = 0, steps = 0, questions = 0;
+    QList<int> setupSteps;  // those without any text, counted from 1
     bool done = false;
     int leftAt = 0;
     QList<PlanRow> plan;
