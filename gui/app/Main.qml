@@ -301,6 +301,7 @@ T.ApplicationWindow {
         onExerciseFileRequested: window.openExerciseFile()
         onSubmissionsRequested: window.openSubmissions()
         onTourRequested: guidance.showTour()
+        onGuideRequested: guidance.show("guide")
         onOpenRequested: dialogPage => openHost.show(dialogPage)
     }
     Loader {

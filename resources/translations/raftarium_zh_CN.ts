@@ -7137,6 +7137,17 @@
     </message>
 </context>
 <context>
+    <name>GuideWindow</name>
+    <message>
+        <source>Close (Escape)</source>
+        <translation>关闭（Escape）</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>返回</translation>
+    </message>
+</context>
+<context>
     <name>HanLine</name>
     <message>
         <source>Text</source>
@@ -8697,6 +8708,10 @@
         <source>Switch browser tabs; click the app’s tabs instead</source>
         <translation>切换浏览器标签页；应用内的标签页请用鼠标点击</translation>
     </message>
+    <message>
+        <source>Open the guide</source>
+        <translation>打开指南</translation>
+    </message>
 </context>
 <context>
     <name>KeyToolbar</name>
@@ -10240,6 +10255,10 @@
     <message>
         <source>Puzzles…</source>
         <translation>谜题…</translation>
+    </message>
+    <message>
+        <source>Guide</source>
+        <translation>指南</translation>
     </message>
 </context>
 <context>
@@ -12091,6 +12110,14 @@
         <source>game challenge solve moves</source>
         <translation>游戏 挑战 闯关 解谜</translation>
     </message>
+    <message>
+        <source>Guide</source>
+        <translation>指南</translation>
+    </message>
+    <message>
+        <source>help manual</source>
+        <translation>帮助 手册 说明书</translation>
+    </message>
 </context>
 <context>
     <name>Offline</name>
@@ -12703,10 +12730,6 @@
         <translation>回放一段录像。</translation>
     </message>
     <message>
-        <source>Start the lesson at this step (default 1).</source>
-        <translation>从课程的哪一步开始（默认 1）。</translation>
-    </message>
-    <message>
         <source>Record this session to a file.</source>
         <translation>把本次会话录制到文件。</translation>
     </message>
@@ -12989,6 +13012,10 @@
     <message>
         <source>Start the exercise or puzzle with this name, or load one from a file. With --submissions, grade against this exercise.</source>
         <translation>开始这个名称的练习或谜题，或者从文件加载。与 --submissions 同用时，按这个练习评分。</translation>
+    </message>
+    <message>
+        <source>Start the lesson at this step of its file, including setup steps (default 1).</source>
+        <translation>从课程文件的这一步开始，准备步骤也计算在内（默认为 1）。</translation>
     </message>
 </context>
 <context>
@@ -22211,6 +22238,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>Break a real cluster, one move at a time.</source>
         <translation>一步一步，弄坏一个真实的集群。</translation>
+    </message>
+    <message>
+        <source>Guide</source>
+        <translation>指南</translation>
     </message>
 </context>
 <context>

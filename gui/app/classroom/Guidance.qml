@@ -53,7 +53,11 @@ Item {
             palette.open()
         else if (what === "glossary")
             page.explain([])
-        else if (what === "sharing")
+        else if (what === "guide") {
+            guide.active = true
+            const opened = guide.item as GuideWindow
+            opened.open()
+        } else if (what === "sharing")
             lessons?.live.showControls()
         else if (what === "presentation")
             presentationAsked()
@@ -62,13 +66,18 @@ Item {
     TermCard {
         id: words
         window: root.window
-        quiet: page.opened || palette.opened || tour.opened
+        quiet: page.opened || palette.opened || tour.opened || ((guide.item as GuideWindow)?.opened ?? false)
     }
     GlossaryPage {
         id: page
         objectName: "glossary"
         lessons: visible && root.lessons ? Array.from(root.lessons.catalog.lessons) : []  // their files are read when they are wanted
         onLessonAsked: name => root.courseItemRequested(CourseCatalog.Lesson, name)
+    }
+    Loader {
+        id: guide
+        active: false
+        sourceComponent: GuideWindow {}
     }
     CommandPalette {
         id: palette
@@ -104,6 +113,7 @@ Item {
         onSubmissionsRequested: root.submissionsRequested()
         onTermAsked: id => page.explain([id])
         onPageAsked: mistakes => { page.explain([]); page.mistakes = mistakes }
+        onGuideRequested: root.show("guide")
         onTourAsked: root.showTour()
         onSharingRequested: root.show("sharing")
         onPresentationAsked: root.presentationAsked()
@@ -132,5 +142,6 @@ Item {
             page.explain(here.length > 0 ? here : words.idsOf((root.focused as T.AbstractButton)?.text ?? ""))
         }
     }
+    Shortcut { sequence: "Shift+F1"; onActivated: root.show("guide") }
     Shortcut { sequence: "F5"; onActivated: root.presentationAsked() }
 }

@@ -29,6 +29,7 @@ Item {
     signal exerciseFileRequested()
     signal submissionsRequested()
     signal tourRequested()
+    signal guideRequested()
     signal openRequested(int page)  // an OpenDialog.Page
 
     // The application opens no cluster behind a start screen, so one may be needed when that screen closes.
@@ -170,6 +171,7 @@ Item {
             }
             onFilesRequested: root.openRequested(OpenDialog.File)
             onConnectionRequested: root.openRequested(OpenDialog.Address)
+            onGuideRequested: root.guideRequested()
             onTourRequested: {
                 clusterRequested()
                 root.tourPending = true

@@ -75,6 +75,7 @@ T.Popup {
             ["Ctrl + K", qsTr("Search for a command"), "Ctrl+K"],
             ["Ctrl + O", qsTr("Open a cluster, file or folder"), "Ctrl+O"],
             ["F1", qsTr("Explain the term under the pointer"), "F1"],
+            ["Shift + F1", qsTr("Open the guide"), "Shift+F1"],
             ["F5", Platform.inBrowser ? qsTr("Reload the page; the session continues") : qsTr("Presenter mode"), "F5"],
             ["?", qsTr("Show these shortcuts"), "?", "Shift+?"],
             ["Ctrl + Q", qsTr("Quit"), "Ctrl+Q"]]}

@@ -89,6 +89,7 @@ PopupMenu {
     MenuEntry { text: qsTr("Share with the class…"); onTriggered: root.guidanceAsked("sharing") }
     PopupMenu {
         title: qsTr("Help")
+        MenuEntry { text: qsTr("Guide"); keys: "Shift+F1"; onTriggered: root.guidanceAsked("guide") }
         MenuEntry { text: qsTr("Glossary"); keys: "F1"; onTriggered: root.guidanceAsked("glossary") }
         MenuEntry { text: qsTr("Keyboard shortcuts"); keys: "?"; onTriggered: root.sheetAsked() }
         MenuEntry {

@@ -38,6 +38,7 @@ QtObject {
     signal submissionsRequested()
     signal termAsked(string id)
     signal pageAsked(bool mistakes)
+    signal guideRequested()
     signal tourAsked()
     signal presentationAsked()
     signal sharingRequested()
@@ -192,6 +193,8 @@ QtObject {
             offer(part, qsTr("Presenter mode"), () => presentationAsked(), Platform.inBrowser ? "" : "F5"),
             offer(part, qsTr("Share with the class…"), () => sharingRequested(), ""),
             offer(part, qsTr("Keyboard shortcuts"), () => sheetAsked(), "?"),
+            {kind: part, title: qsTr("Guide"), words: qsTr("help manual"), keys: "Shift+F1",
+             run: () => guideRequested()},
             offer(part, qsTr("Glossary"), () => pageAsked(false), "F1"),
             offer(part, qsTr("Common misconceptions"), () => pageAsked(true), ""),
             {kind: part, title: qsTr("About Raftarium"), words: qsTr("version license"), run: () => aboutRequested()},

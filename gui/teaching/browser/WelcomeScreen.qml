@@ -16,6 +16,7 @@ FullWindowPage {
     signal lessonsRequested()
     signal clusterRequested()
     signal tourRequested()
+    signal guideRequested()
     signal filesRequested()
     signal connectionRequested()
     signal languageChosen(string language)
@@ -105,10 +106,19 @@ FullWindowPage {
                     onClicked: root.clusterRequested()
                 }
             }
-            ActionButton {
+            Row {
                 anchors.horizontalCenter: parent.horizontalCenter
-                text: qsTr("Take a one-minute tour of the window")
-                onClicked: root.tourRequested()
+                spacing: Theme.gap
+
+                ActionButton {
+                    text: qsTr("Take a one-minute tour of the window")
+                    onClicked: root.tourRequested()
+                }
+                ActionButton {
+                    objectName: "welcomeGuide"
+                    text: qsTr("Guide")
+                    onClicked: root.guideRequested()
+                }
             }
             Row {
                 anchors.horizontalCenter: parent.horizontalCenter
