@@ -89,9 +89,9 @@ steps:
     hints:
       - {when: "process(b) == 'paused'", en: "Messages pile up for a frozen node, and it reads them when it resumes. Select {b} and press K to kill it instead.", zh_CN: "发给冻结节点的消息会积压着，它解冻后还能读到。请选中 {b}，按 K 杀死它。"}
       - {when: "in_touch < majority", en: "Writes require two of the three nodes to be up. In the “Ring” view, start a node other than {b}.", zh_CN: "三个里要有两个在运行才能写入。在“环形”视图里启动 {b} 以外的节点。"}
-      - {when: "in_touch(b) < 3", en: "{b} is missing writes now. Press C to open the Faults panel, and use “Load” until it is more than 20 entries behind.", zh_CN: "{b} 现在收不到写入了。按 C 打开故障面板，使用“负载”，直到它落后 20 个条目以上。"}
+      - {when: "in_touch(b) < 3", en: "{b} is missing writes now. Press C, scroll down to “Load”, and run it until {b} is more than 20 entries behind.", zh_CN: "{b} 现在收不到写入了。按 C，向下滚动到“负载”，让它运行到 {b} 落后 20 个条目以上。"}
       - {en: "The other nodes keep only the last 10 to 20 entries, so make {b} miss more than 20 writes.", zh_CN: "其他节点只保留最近 10 到 20 个条目，所以要让 {b} 错过 20 次以上的写入。"}
-      - {en: "Kill {b} in the “Ring” view. Then use “Load” in the Faults panel (C) to write lots of keys.", zh_CN: "在“环形”视图里杀死 {b}。然后用故障面板（C）里的“负载”写入很多键。"}
+      - {en: "Kill {b} in the “Ring” view. Then write lots of keys with “Load”, at the bottom of the Faults panel (C).", zh_CN: "在“环形”视图里杀死 {b}。然后用故障面板（C）底部的“负载”写入很多键。"}
     solution: ["kill {b}", "at {boss} fill more/ 40 3"]
     mistakes:
       - ["kill {b}", "at {boss} fill more/ 3 3"]

@@ -6474,7 +6474,7 @@
     </message>
     <message>
         <source>its election timer was triggered manually</source>
-        <translation>它的选举定时器被手动触发</translation>
+        <translation>它的选举计时器被手动触发</translation>
     </message>
     <message>
         <source>{0} is frozen, so it neither sends nor receives anything</source>
@@ -8831,7 +8831,7 @@
     </message>
     <message>
         <source>✕ %1 is violated</source>
-        <translation>✕ 已被破坏：%1</translation>
+        <translation>✕ 已违反：%1</translation>
     </message>
     <message>
         <source>✓ All safety checks pass</source>
@@ -8846,7 +8846,7 @@
     </message>
     <message>
         <source>%1 is violated</source>
-        <translation>已被破坏：%1</translation>
+        <translation>已违反：%1</translation>
     </message>
     <message>
         <source>All safety checks pass</source>
@@ -23754,7 +23754,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <name>raftarium::gui::Invariants</name>
     <message>
         <source>%1 is violated</source>
-        <translation>已被破坏：%1</translation>
+        <translation>已违反：%1</translation>
     </message>
     <message>
         <source>Violated: %1</source>

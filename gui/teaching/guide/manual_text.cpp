@@ -91,7 +91,8 @@ void styleTable(QTextTable& table) {
     format.setBorderStyle(QTextFrameFormat::BorderStyle_Solid);
     format.setBorderBrush(theme.color().line);
     format.setCellSpacing(0);
-    format.setCellPadding(theme.gapSmall());
+    format.setCellPadding(0.75 * theme.gap());
+    format.setTopMargin(theme.gapLarge());
     format.setBottomMargin(theme.gapLarge());
     table.setFormat(format);
 }
