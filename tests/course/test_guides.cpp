@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests keep the manual in step with the product. With RAFTARIUM_UPDATE_MANUAL set, they rewrite the lesson
-// tables in the teacher's guides first, which is what `./dev pictures` does.
+// tables in the guide first, which is what `./dev pictures` does.
 #include "cluster/course/built_in.h"
 #include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
@@ -11,6 +11,7 @@
 #include <QRegularExpression>
 #include <QSet>
 #include <QTest>
+#include <QXmlStreamReader>
 
 #include <algorithm>
 
@@ -49,6 +50,47 @@ QStringList anchorsOf(const QString& page) {
     return anchors;
 }
 
+QStringList guidePages(const QString& language) {
+    return QDir(kManualRoot.filePath("resources/guide/" + language)).entryList({"*.md"});
+}
+
+QString readGuide(const QString& language, const QString& page) {
+    return readPage("resources/guide/" + language + '/' + page);
+}
+
+// Returns the heading levels, step numbers, list items, table rows and linked files in order, without any language.
+QStringList outlineOf(const QString& page) {
+    QStringList parts = capturesIn(page, R"((^#+ |^\d+\. |^[*-] |^\||(?<=\]\()[^)#]+))");
+    return parts.replaceInStrings(".zh-CN", "");
+}
+
+QStringList labelsIn(QString page) {
+    static const QRegularExpression key(
+        R"(^((Ctrl|Alt|Shift)\+)*(.|F\d+|Space|Backspace|Shift|Enter|Esc|空格|空格键|退格键)$)");
+    page.remove(QRegularExpression("(?s)<!-- lessons -->.*<!-- /lessons -->"));
+    QStringList labels = capturesIn(page, R"(\*\*(.+?)\*\*)");
+    // A Chinese label can have a single character.
+    labels.removeIf([](const QString& label) {
+        return key.match(label).hasMatch() && (label.size() > 1 || label[0].script() != QChar::Script_Han);
+    });
+    return labels;
+}
+
+// Returns each text of the app with its Chinese translations. Arrows and icons around a label are left out.
+QMultiHash<QString, QString> appTranslations() {
+    static const QRegularExpression icons(R"(^[\p{So}\p{Sm}] | [\p{So}\p{Sm}]$)");
+    QMultiHash<QString, QString> translations;
+    QString source;
+    for (QXmlStreamReader xml(readPage("resources/translations/raftarium_zh_CN.ts")); !xml.atEnd();) {
+        if (xml.readNext() != QXmlStreamReader::StartElement) continue;
+        if (xml.name() == u"source")
+            source = xml.readElementText().remove(icons);
+        else if (xml.name() == u"translation" && !xml.attributes().hasAttribute("type"))
+            translations.insert(source, xml.readElementText(QXmlStreamReader::IncludeChildElements).remove(icons));
+    }
+    return translations;
+}
+
 QString lessonTable(const QString& heading, const std::string& language) {
     const course::Course& all = course::builtInCourse();
     const auto localized = [&](const base::LocalizedText& text) { return QString::fromStdString(text.in(language)); };
@@ -58,6 +100,7 @@ QString lessonTable(const QString& heading, const std::string& language) {
         table += QString("|**%1. %2**||||\n").arg(chapter.part).arg(localized(chapter.title));
         for (const std::size_t index : chapter.items) {
             const course::Item& item = all.items[index];
+            if (item.kind != course::ItemKind::lesson) continue;
             const QString title = (QString::fromStdString(item.label) + ' ' + localized(item.title)).trimmed();
             table += QString("|%1|`%2`|%3|%4|\n")
                          .arg(title, QString::fromStdString(item.name), QString::number(item.minutes),
@@ -76,8 +119,9 @@ private slots:
     void guideListsTheCourse_data() {
         QTest::addColumn<QString>("page");
         QTest::addColumn<QString>("table");
-        QTest::newRow("en") << "resources/course/TEACHING.md" << lessonTable("|Lesson|Name|Minutes|etcd|", "en");
-        QTest::newRow("zh_CN") << "resources/course/TEACHING.zh-CN.md" << lessonTable("|课程|名称|分钟|etcd|", "zh_CN");
+        QTest::newRow("en") << "resources/guide/en/course-map.md" << lessonTable("|Lesson|Name|Minutes|etcd|", "en");
+        QTest::newRow("zh_CN") << "resources/guide/zh-CN/course-map.md"
+                               << lessonTable("|课程|名称|分钟|etcd|", "zh_CN");
     }
     void guideListsTheCourse() {
         QFETCH(QString, page);
@@ -97,9 +141,48 @@ private slots:
             const bool isItem = std::ranges::count(items, name.toStdString(), &course::Item::name) > 0;
             QVERIFY2(isItem || name == "etcdctl" || name.startsWith("raftarium"), qPrintable(name));
         }
-        for (const course::Item& item : items)
-            if (item.kind == course::ItemKind::exercise)
-                QVERIFY2(wanted.contains(QString::fromStdString('`' + item.name + '`')), item.name.c_str());
+        const QString topics = wanted.section(end, 1),
+                      homework = readPage(QFileInfo(page).path() + "/puzzles-and-exercises.md");
+        for (const course::Item& item : items) {
+            const QString name = QString::fromStdString('`' + item.name + '`');
+            QVERIFY2(item.kind == course::ItemKind::schedule || topics.contains(name), qPrintable(name));
+            if (item.kind == course::ItemKind::exercise || item.kind == course::ItemKind::puzzle)
+                QVERIFY2(homework.contains(name), qPrintable(name));
+        }
+    }
+
+    void bothLanguagesHaveTheSameParts() {
+        const QStringList pages = guidePages("en");
+        QVERIFY(!pages.isEmpty());
+        QCOMPARE(guidePages("zh-CN"), pages);
+        for (const QString& page : pages) {
+            const QStringList english = outlineOf(readGuide("en", page)), chinese = outlineOf(readGuide("zh-CN", page));
+            QVERIFY2(english == chinese, qPrintable(page + '\n' + english.join(' ') + '\n' + chinese.join(' ')));
+            for (const auto& [language, count] : {std::pair("en", 0), {"zh-CN", 1}})
+                for (const QString& picture : capturesIn(readGuide(language, page), R"(\(([^(]+\.png)\))"))
+                    QVERIFY2(picture.count(".zh-CN.") == count, qPrintable(page + ": " + picture));
+        }
+    }
+
+    // In the guide, bold text is a label or a key, and each Chinese page has the translations of the English labels.
+    void theGuideNamesOnlyLabelsThatTheAppHas() {
+        const QMultiHash<QString, QString> translations = appTranslations();
+        QStringList wrong;
+        for (const QString& page : guidePages("en")) {
+            const QStringList chinese = labelsIn(readGuide("zh-CN", page));
+            QStringList expected;
+            for (const QString& label : labelsIn(readGuide("en", page))) {
+                const QStringList translated = translations.values(label);
+                expected += translated;
+                if (translated.isEmpty())
+                    wrong.append("en/" + page + " has " + label);
+                else if (std::ranges::find_first_of(chinese, translated) == chinese.end())
+                    wrong.append("zh-CN/" + page + " lacks " + translated.join(" or "));
+            }
+            for (const QString& label : chinese)
+                if (!expected.contains(label)) wrong.append("zh-CN/" + page + " has " + label);
+        }
+        QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join('\n')));
     }
 
     void linksResolveAndEveryPictureIsUsed() {

@@ -41,6 +41,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_free_play_rewind.cpp
   test_rewind_positions.cpp
   test_guidance.cpp
+  test_guide_window.cpp
   test_gui_frames.cpp
   test_gui_models.cpp
   test_gui_smoke.cpp
