@@ -58,6 +58,8 @@ Column {
             Accessible.name: qsTr("Address")
             onTextEdited: root.form.address = text
             onAccepted: root.accepted()
+            // A suggested address is replaced by what the user types.
+            onActiveFocusChanged: if (activeFocus && focusReason === Qt.TabFocusReason) selectAll()
         }
     }
     FormRow {
