@@ -61,9 +61,10 @@ struct Gateway::Parts {
         if (auto rejection = rejectOtherOrigin(request)) return *rejection;
         const auto file = options.files.find(std::string(request.path()));
         if (file == options.files.end()) return HttpResponse::error(404, "Not Found");
-        // The scripts are public code, and a module cannot pass the token to its imports.
+        // The files are public code. A module cannot pass the token to its imports, and a reloaded page has none in its
+        // address. "/" checks the token only to explain a wrong address; it is the WebSocket that gives access.
+        if (auto rejection = file->first == "/" ? rejectToken(request) : std::nullopt) return *rejection;
         const bool isScript = file->first.ends_with(".js");
-        if (auto rejection = isScript ? std::nullopt : rejectToken(request)) return *rejection;
         // In the page's frame, Firefox does not count the WebSocket as 'self'.
         return {200,
                 {{"content-type", isScript ? "text/javascript; charset=utf-8" : "text/html; charset=utf-8"},

@@ -23,7 +23,7 @@ struct GatewayOptions {
     std::optional<int> port{};  // 0 for any free port. The default is kDefaultPort if that is free, and otherwise 0
     std::vector<std::string> otherHosts{};  // are accepted in the Host header, besides `address` and loopback
     std::string vncSocket{};
-    std::map<std::string, std::string> files{};  // by path: the page as "/", and its scripts
+    std::map<std::string, std::string> files{};  // by path; only "/" needs the token
     // Is called on the gateway's thread, before any input that the page sent later reaches the VNC server.
     std::function<void(std::string)> textReceived{};
     // Is called on the gateway's thread when the page has gone, unless another page has replaced it.

@@ -27,9 +27,21 @@ function isLeftToBrowser(event, typing) {
 }
 
 /**
+ * Returns the key that noVNC must see, so that a Mac's Command key reaches the app as Ctrl, and Option as Alt. On a Mac,
+ * noVNC sends the left Command key as Alt, and Option as a key that only selects other characters.
+ * @param {KeyboardEvent} event
+ * @returns {KeyboardEventInit}
+ */
+function keyForNoVnc({ key, code, location }) {
+    if (isMac && key === "Meta") return { key: "Control", code: code.replace("Meta", "Control"), location };
+    if (isMac && key === "Alt") return { key: "Meta", code, location: KeyboardEvent.DOM_KEY_LOCATION_LEFT };
+    return { key, code, location };
+}
+
+/**
  * @param {HTMLTextAreaElement} input is read-only unless a text field of the app has the focus
  * @param {HTMLCanvasElement} canvas noVNC's
- * @param {(text: string) => void} insertText
+ * @param {(text: string, typed: boolean) => void} insertText
  */
 export function forwardKeyboard(input, canvas, insertText) {
     /** @type {Map<string, KeyboardEvent>} by code */
@@ -40,11 +52,10 @@ export function forwardKeyboard(input, canvas, insertText) {
      * @param {KeyboardEvent} event
      */
     function forward(type, event) {
-        const { key, code, location } = event;
+        const { key, code } = event;
         if (type === "keyup") heldModifiers.delete(code);
         else if (MODIFIERS.includes(key)) heldModifiers.set(code, event);
-        const pressed = isMac && key === "Meta" ? { key: "Control", code: code.replace("Meta", "Control") } : { key, code };
-        canvas.dispatchEvent(new KeyboardEvent(type, { ...pressed, location }));
+        canvas.dispatchEvent(new KeyboardEvent(type, keyForNoVnc(event)));
     }
 
     /**
@@ -58,7 +69,7 @@ export function forwardKeyboard(input, canvas, insertText) {
     }
 
     function flushText() {
-        insertText(input.value);
+        insertText(input.value, Array.from(heldModifiers.values()).every(({ key }) => key === "Shift"));
         input.value = "";
         input.className = "";
     }
@@ -79,6 +90,6 @@ export function forwardKeyboard(input, canvas, insertText) {
     input.addEventListener("paste", event => {
         event.preventDefault();
         const text = event.clipboardData?.getData("text/plain") ?? "";
-        insertText(isWindows ? text.replaceAll("\r\n", "\n") : text); // Windows adds carriage returns to copied text
+        insertText(isWindows ? text.replaceAll("\r\n", "\n") : text, false); // Windows adds carriage returns to copied text
     });
 }

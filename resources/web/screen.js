@@ -17,9 +17,28 @@ const PASTE_KEYSYM = 0x1008ff6d;
 const frame = /** @type {HTMLIFrameElement} */ (frameElement);
 const input = /** @type {HTMLTextAreaElement} */ (document.querySelector("textarea"));
 const notice = /** @type {HTMLElement} */ (parent.document.getElementById("notice"));
-const socket = new WebSocket(`ws://${parent.location.host}/websocket${parent.location.search}`);
+const socket = new WebSocket(`ws://${parent.location.host}/websocket${takeToken()}`);
 let scale = 1;
-let endedBy = ""; // "replaced" or "stopped", if the app has said why it closes the connection
+// The server has just sent this page, so a connection that never opens was rejected for its token. Later, this is
+// "replaced" or "stopped" if the app has said why it closes the connection.
+let endedBy = "token";
+
+/**
+ * Moves the token from the address bar, which may be on a projector, to the tab's storage. A reload then gets this page
+ * from /app, which needs no token.
+ * @returns {string} the query that has the token
+ */
+function takeToken() {
+    let query = parent.location.search || parent.history.state?.query || "";
+    try {
+        query ||= parent.sessionStorage.getItem("query") ?? "";
+        parent.sessionStorage.setItem("query", query);
+    } catch {
+        // The browser blocks storage. The history entry's state survives a reload too, but not a retyped address.
+    }
+    parent.history.replaceState({ query }, "", "/app");
+    return query;
+}
 
 /**
  * @param {string} text
@@ -84,12 +103,15 @@ function copy(text) {
         showNotice("The browser needs a click to copy this text.\n浏览器需要你点击一次才能复制这段文本。", "Copy 复制", () => copy(text));
 }
 
-/** @param {string} text */
-function insertText(text) {
+/**
+ * @param {string} text
+ * @param {boolean} typed false if the app could take a key press for a shortcut, as it would while Ctrl+V is down
+ */
+function insertText(text, typed) {
     if (text.length > MAX_PASTE_LENGTH) {
         showNotice("Nothing was pasted, because the text has more than 2 million characters. Use a file in the shared folder."
             + "\n文本超过 200 万个字符，因此没有粘贴。请改用共享文件夹中的文件。", "OK 确定");
-    } else if (/^[ -~]$/.test(text)) {
+    } else if (typed && /^[ -~]$/.test(text)) {
         rfb.sendKey(text.charCodeAt(0), null);
     } else if (text !== "") {
         send({ text });
@@ -115,6 +137,9 @@ function showDisconnected() {
     else if (endedBy === "stopped")
         showNotice("Raftarium has stopped. Start it again, and open the new address that it prints."
             + "\nRaftarium 已停止。请重新启动，并打开它输出的新地址。", "");
+    else if (endedBy === "token")
+        showNotice("This tab has no valid token. Open the whole address that Raftarium printed in the terminal."
+            + "\n此标签页没有有效的令牌。请打开 Raftarium 在终端中输出的完整地址。", "");
     else
         showNotice("Raftarium cannot be reached. Check that it is still running, and any SSH tunnel too."
             + "\n无法连接到 Raftarium。请确认它仍在运行；如果使用了 SSH 隧道，也请检查隧道。", "Reconnect 重新连接", reload);
@@ -130,7 +155,10 @@ socket.addEventListener("message", event => {
     if (message.replaced) endedBy = "replaced";
     if (message.stopped) endedBy = "stopped";
 });
-socket.addEventListener("open", () => send({ connected: true, scale, language: navigator.language }));
+socket.addEventListener("open", () => {
+    endedBy = "";
+    send({ connected: true, scale, language: navigator.language });
+});
 socket.addEventListener("close", showDisconnected);
 parent.addEventListener("resize", fitFrame);
 followPixelRatio();

@@ -13,7 +13,7 @@ import threading
 import unittest
 from pathlib import Path
 
-from web_app import CTRL, KEYS_TAB, KILL_LEADER, META, PARTITION, PATIENCE_S, App, Home, Tab, wait_for
+from web_app import ALT, CTRL, KEYS_TAB, KILL_LEADER, META, PARTITION, PATIENCE_S, App, Home, Tab, wait_for
 
 NEW_KEY, VALUE_EDITOR = (55, 72), (600, 400)
 SHOW_HINT, SAVE_SUBMISSION, PROGRESS = (110, 640), (60, 680), (190, 128)
@@ -167,6 +167,13 @@ class TestStart(WebTest):
         missing = self.home.folder / "missing"
         self.assertIn(f"cannot open {missing}", self.start("--offline", str(missing)).log.read_text())
 
+    def test_warns_if_a_container_shares_the_checkout(self) -> None:
+        self.home.environment["RAFTARIUM_CONTAINER"] = "1"
+        (self.home.shared / "packaging").mkdir()
+        (self.home.shared / "packaging/in_container.sh").touch()
+        app = self.start("--lessons")
+        wait_for("the warning", lambda: "RAFTARIUM_SHARED_FOLDER=~/Raftarium-shared" in app.log.read_text())
+
     def test_names_missing_and_broken_packages(self) -> None:
         self.home.environment |= {"PATH": str(self.home.folder), "XDG_DATA_DIRS": str(self.home.folder)}
         self.assertIn(" tigervnc-standalone-server novnc xsettingsd\n", self.error("--browser"))
@@ -254,6 +261,65 @@ class TestTab(WebTest):
         stored = wait_for("the key", lambda: self.home.ctl("--endpoints", endpoint, "get", "--prefix", "Key-"))
         self.assertEqual(stored, f"Key-你好é!\n{value}.\n")
         tab.wait_until_typing(False)
+
+    def test_a_pasted_letter_is_not_a_shortcut(self) -> None:
+        app = self.start("--open", "demo", "--nodes", "1")
+        tab = self.open_tab()
+        tab.show(app.url)
+        tab.click(*KEYS_TAB)
+        tab.click_when_enabled(*NEW_KEY)
+        tab.wait_until_typing()
+        for letter in "aqZ":  # with Ctrl, they select all, quit and undo
+            tab.clipboard(letter)
+            tab.press("v", CTRL)
+        tab.press("a", CTRL)
+        tab.press("c", CTRL)
+        wait_for("the pasted letters", lambda: tab.clipboard() == "aqZ")
+
+    def test_the_address_bar_shows_no_token(self) -> None:
+        app = self.start("--open", "demo", "--nodes", "1")
+        address = f"http://127.0.0.1:{app.port}/app"
+        tab = self.open_tab()
+        tab.show(app.url)
+        self.assertEqual(tab.run("location.href"), address)
+        tab.reload()
+        tab.wait_until_filled()
+        tab.load("about:blank")
+        tab.show(address)
+
+        # Someone who reads the address from the projector gets no further, and does not disconnect the tab.
+        onlooker = self.open_tab("onlooker")
+        onlooker.load(address)
+        wait_for("the onlooker's notice", lambda: "no valid token" in onlooker.notice())
+        self.assertTrue(tab.run("document.getElementById('notice').hidden"))
+
+        app.stop()
+        restarted = self.start("--open", "demo", "--port", str(app.port))
+        tab.reload()
+        wait_for("the notice of the old token", lambda: "no valid token" in tab.notice())
+        tab.show(restarted.url)
+        self.assertEqual(tab.script_errors(), [])
+
+    def test_option_is_alt_on_a_mac(self) -> None:
+        app = self.start("--open", "demo", "--nodes", "1")
+        mac = self.open_tab()
+        mac.call("Emulation.setUserAgentOverride", userAgent="Macintosh", platform="MacIntel")
+        mac.show(app.url)
+        mac.click(*KEYS_TAB)
+        mac.click_when_enabled(*NEW_KEY)
+        mac.wait_until_typing()
+        mac.run("""{ const sockets = frames[0].WebSocket.prototype, send = sockets.send;
+            window.sent = "";
+            sockets.send = function (data) {
+                if (typeof data !== "string") sent += Array.from(data, byte => byte.toString(16).padStart(2, "0")).join("");
+                send.call(this, data);
+            }; }""")
+        mac.press("ArrowLeft", ALT)
+        mac.wait_for("/0000ffe9.*0000ff51.*0000ff51.*0000ffe9/.test(sent)")  # the keysyms Alt_L and Left, down and up
+        mac.press("@", ALT)  # as on a German keyboard
+        mac.press("a", META)
+        mac.press("c", META)
+        wait_for("the character that Option typed", lambda: mac.clipboard() == "@")
 
     def test_a_submission_is_saved_in_the_shared_folder(self) -> None:
         app = self.start("--exercise", "split-vote", "--student", "张三")

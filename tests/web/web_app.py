@@ -20,7 +20,7 @@ sys.path.append(str(Path(__file__).parent.parent / "page"))
 from browse import PATIENCE_S, Browser  # noqa: E402
 
 T = TypeVar("T")
-CTRL, META, SHIFT = 2, 4, 8
+ALT, CTRL, META, SHIFT = 1, 2, 4, 8
 # These are places in the app at 1366×768.
 CLUSTER_TAB, KEYS_TAB, KILL_LEADER, PARTITION = (230, 28), (310, 28), (391, 643), (492, 643)
 FRAME = "document.querySelector('iframe').contentDocument"
@@ -115,6 +115,11 @@ class Tab(Browser):
         self.wait_for("document.getElementById('notice').hidden")
         self.wait_until_filled()
 
+    def reload(self) -> None:
+        self.run("window.old = true")
+        self.call("Page.reload")
+        self.wait_for("!window.old && document.readyState === 'complete'")
+
     def wait_for(self, expression: str) -> Any:
         return wait_for(expression, lambda: self.run(expression))
 
@@ -154,7 +159,7 @@ class Tab(Browser):
         if len(key) == 1:
             event["windowsVirtualKeyCode"] = ord(key.upper()) if key.isalnum() else 0
         text = {"text": key} if len(key) == 1 and not modifiers & (CTRL | META) else {}
-        held = [name for bit, name in ((CTRL, "Control"), (META, "Meta"), (SHIFT, "Shift")) if modifiers & bit]
+        held = [name for bit, name in ((ALT, "Alt"), (CTRL, "Control"), (META, "Meta"), (SHIFT, "Shift")) if modifiers & bit]
         for name in held:
             self.call("Input.dispatchKeyEvent", type="keyDown", key=name, code=name + "Left", location=1, modifiers=modifiers)
         self.call("Input.dispatchKeyEvent", type="keyDown", **event, **text)

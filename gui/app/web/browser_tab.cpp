@@ -40,7 +40,8 @@ std::map<std::string, std::string> pageFiles() {
             add(prefix + source.mid(folder.size()), source);
         }
     };
-    add(QStringLiteral("/"), QStringLiteral(":/web/index.html"));
+    // The page changes its address to /app, to hide the token.
+    for (const char* path : {"/", "/app"}) add(QLatin1String(path), QStringLiteral(":/web/index.html"));
     addScripts({}, QStringLiteral(":/web"));
     for (const char* part : {"/core", "/vendor"})
         addScripts(QStringLiteral("/novnc") + QLatin1String(part), noVncFolder() + QLatin1String(part));
@@ -146,6 +147,14 @@ void BrowserTab::announce() const {
                                      "Warning: the shared folder %1 is not writable, so nothing can be saved there. "
                                      "Change its owner or permissions."))
                    .arg(m_options.sharedFolder));
+    // Compose cannot tell that ~/Raftarium is the checkout ~/raftarium. It passes no language, so this has both.
+    if (Platform::inContainer() && QDir(m_options.sharedFolder).exists(QStringLiteral("packaging/in_container.sh")))
+        advise(QStringLiteral(
+            "Warning: the shared folder is Raftarium's source folder, so deleting the source would delete your files. "
+            "Add this line to the file .env there, start again, and move your files to the new folder:\n"
+            "警告：共享文件夹就是 Raftarium 的源码文件夹，删除源码会同时删除你的文件。"
+            "请在其中的 .env 文件里加入下面这一行，重新启动，再把文件移到新文件夹：\n"
+            "RAFTARIUM_SHARED_FOLDER=~/Raftarium-shared"));
     advise(say(QT_TRANSLATE_NOOP("Browser", "Press Ctrl+C to stop Raftarium and its nodes.")));
 }
 
