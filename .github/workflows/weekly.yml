@@ -33,3 +33,31 @@ jobs:
     with:
       command: .ci/weekly ${{ matrix.check }}
       minutes: 360
+
+  # This job uses the runner's own Docker, as a user would.
+  compose:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Check both launchers against mock engines
+        run: |
+          compose=$(docker info --format '{{range .ClientInfo.Plugins}}{{if eq .Name "compose"}}{{.Path}}{{end}}{{end}}')
+          RAFTARIUM_COMPOSE=${compose:?} python3 -B tests/build/test_in_container.py
+      - name: Build and start
+        run: .ci/weekly compose
+      # The engine runs as root, and so does Compose below. The runner is another user, and keeps its connection to GitHub.
+      - name: Start again without a network
+        run: |
+          uplink=$(ip route show default | awk '{ print $5; exit }')
+          trap 'sudo iptables -D OUTPUT -o "$uplink" -m owner --uid-owner 0 -j REJECT' EXIT
+          sudo iptables -I OUTPUT -o "$uplink" -m owner --uid-owner 0 -j REJECT
+          sudo iptables -I DOCKER-USER -o "$uplink" -j REJECT
+          if sudo docker pull debian:12; then echo "Docker Hub is still reachable."; exit 1; fi
+          sudo .ci/weekly compose
