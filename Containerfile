@@ -3,8 +3,14 @@
 # architecture, amd64 or arm64. packaging/README.md describes it.
 ARG BASE=debian:12
 
-FROM ${BASE} AS tools
-ENV LANG=C.UTF-8
+FROM ${BASE} AS base
+ARG APT_MIRROR
+COPY packaging/use_apt_mirror.sh /usr/local/sbin/
+# A builder without BuildKit rejects --mount, so this one stops it before the downloads.
+RUN --mount=type=tmpfs,target=/tmp bash /usr/local/sbin/use_apt_mirror.sh "$APT_MIRROR"
+
+FROM base AS tools
+ENV LANG=C.UTF-8 RAFTARIUM_BUILD_CONTAINER=1
 WORKDIR /src
 COPY dev ./
 COPY packaging/debian-packages.txt packaging/
@@ -19,19 +25,20 @@ RUN ./dev need clang test browser \
 FROM tools AS build
 COPY . .
 ARG CCACHE_DIR=/var/cache/ccache
+ARG RAFTARIUM_JOBS
 RUN --mount=type=cache,target=/var/cache/ccache ./dev package deb --quick
 
 # To use packages that are already built, pass --build-context packages=FOLDER.
 FROM scratch AS packages
 COPY --from=build /src/build/packages/ /
 
-FROM ${BASE} AS app
+FROM base AS app
 # noVNC is only unpacked, because its package depends on a server, Node.js and NumPy, which are not used here.
 RUN --mount=type=bind,from=packages,target=/packages \
     apt-get update -qq \
- && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends \
       /packages/raftarium_*_"$(dpkg --print-architecture)".deb \
-      tigervnc-standalone-server xsettingsd etcd-client etcd-server ca-certificates \
+      tigervnc-standalone-server xsettingsd etcd-client etcd-server ca-certificates tzdata \
  && cd /tmp && apt-get download -qq novnc && dpkg -x novnc_*.deb / \
  && apt-get clean && rm -r novnc_*.deb /var/lib/apt/lists/* \
  && useradd --uid 1000 --create-home --shell /bin/bash student \
