@@ -13,12 +13,15 @@ const MIN_WIDTH = 900, MIN_HEIGHT = 600; // of the app's window; a smaller tab s
 const MAX_SCALE = 4;
 const MAX_PASTE_LENGTH = 2_000_000;
 const PASTE_KEYSYM = 0x1008ff6d;
+const COPY_RETRY_DELAYS_MS = [100, 250, 500, 900];
 
 const frame = /** @type {HTMLIFrameElement} */ (frameElement);
 const input = /** @type {HTMLTextAreaElement} */ (document.querySelector("textarea"));
 const notice = /** @type {HTMLElement} */ (parent.document.getElementById("notice"));
 const socket = new WebSocket(`ws://${parent.location.host}/websocket${takeToken()}`);
 let scale = 1;
+let pendingCopy = ""; // text that the browser has not yet allowed this page to copy
+let copyRetries = 0; // the number of timers that will still try
 // The server has just sent this page, so a connection that never opens was rejected for its token. Later, this is
 // "replaced" or "stopped" if the app has said why it closes the connection.
 let endedBy = "token";
@@ -99,8 +102,21 @@ function copy(text) {
     input.select();
     const copied = document.execCommand("copy");
     input.value = "";
-    if (!copied)
+    pendingCopy = !copied && copyRetries > 0 ? text : "";
+    if (!copied && copyRetries === 0)
         showNotice("The browser needs a click to copy this text.\n浏览器需要你点击一次才能复制这段文本。", "Copy 复制", () => copy(text));
+}
+
+// The app's text arrives after the click or key press that copied it. Safari allows a copy only in that event's
+// handler, or in a timer that the handler sets for less than a second.
+function scheduleCopyRetries() {
+    for (const delay of COPY_RETRY_DELAYS_MS) {
+        ++copyRetries;
+        setTimeout(() => {
+            --copyRetries;
+            if (pendingCopy !== "") copy(pendingCopy);
+        }, delay);
+    }
 }
 
 /**
@@ -169,6 +185,7 @@ Object.assign(rfb, { resizeSession: true, focusOnClick: false, background: "none
 rfb.addEventListener("connect", hideNotice);
 forwardKeyboard(input, /** @type {HTMLCanvasElement} */ (document.querySelector("canvas")), insertText);
 addEventListener("pointerdown", hideNotice, true);
+for (const type of ["keydown", "pointerup"]) addEventListener(type, scheduleCopyRetries, true);
 parent.addEventListener("focus", () => input.focus());
 
 // By default, the browser would open a dropped file.

@@ -276,6 +276,30 @@ class TestTab(WebTest):
         tab.press("c", CTRL)
         wait_for("the pasted letters", lambda: tab.clipboard() == "aqZ")
 
+    def test_copies_by_safaris_rules(self) -> None:
+        app = self.start("--open", "demo", "--nodes", "1")
+        tab = self.open_tab()
+        tab.show(app.url)
+        # The timers run when the test says so, because a busy machine may take more than a second to answer.
+        tab.run("""{ const frame = frames[0], execute = frame.document.execCommand.bind(frame.document), setTimer = frame.setTimeout;
+            Object.assign(window, {timers: [], allowed: false, rejected: 0});
+            frame.setTimeout = (action, delay) => frame.event?.type === "keydown" && delay < 1000 ? timers.push(action) : setTimer(action, delay);
+            frame.document.execCommand = command => allowed ? execute(command) : !++rejected; }""")
+        tab.press("k", CTRL)
+        tab.wait_until_typing()
+        tab.type("x")
+        tab.press("a", CTRL)
+        tab.clipboard("old")
+        tab.press("c", CTRL)
+        tab.wait_for("rejected")
+        self.assertTrue(tab.run("document.getElementById('notice').hidden"))
+        tab.run("allowed = true; timers.splice(0).forEach(action => action()); allowed = false")
+        wait_for("the copied text", lambda: tab.clipboard() == "x")
+
+        tab.press("c", CTRL)
+        tab.run("timers.splice(0).forEach(action => action())")
+        self.assertIn("needs a click", tab.notice())
+
     def test_the_address_bar_shows_no_token(self) -> None:
         app = self.start("--open", "demo", "--nodes", "1")
         address = f"http://127.0.0.1:{app.port}/app"
