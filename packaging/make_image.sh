@@ -3,7 +3,7 @@
 # Builds the node's image for `docker load`, without a container engine:
 #   make_image.sh BUILD WORK VERSION OUTPUT.tar.gz
 # The layout matches etcd's image: no shell, etcd and etcdctl in /usr/local/bin, and etcd as the command rather than the entry point.
-# A docker command for etcd therefore needs only a different image name.
+# A "docker run" command for etcd therefore needs only a different image name.
 set -euo pipefail
 build=$1 work=$2 version=$3 output=$4
 here=$(dirname "$(readlink -f "$0")")
