@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests read the guide in the app.
+#include "gui/session/models/text/language.h"
 #include "gui/teaching/guide/manual_text.h"
 #include "tests/gui/window_test.h"
 #include "tests/runner/paths.h"
@@ -57,9 +58,9 @@ private slots:
         QVERIFY(text().startsWith("Going back"));
         QCOMPARE(scrolled(), top);
 
-        m_session->settings()->setLanguage("zh_CN");
+        Language language;
+        language.use("zh_CN");
         QTRY_VERIFY(text().startsWith(manual::titleOf("resources/guide/zh-CN/going-back.md")));
-        m_session->settings()->setLanguage("en");
         close();
     }
 
