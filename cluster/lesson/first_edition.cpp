@@ -20,7 +20,7 @@ constexpr auto kFirstEdition = std::to_array<EarlierLesson>({
      "- 7e2022 1180b4 344378?ae71e4 a812ec 7c4d0c?3260c1 92eb22 92eb22 4b340a?94e597 f10eee?95c3c4 "
      "c76c56?a51ed6"},
     {"disaster", "", "", "disaster",
-     "- 8ca27a ddc202?83fb79 af1a76 b3c552?578e9d 9a18d9 0c5abe 869115 9c4a6b?d94c7e fc1b06?a1546b "
+     "- 8ca27a ddc202?83fb79 af1a76 b3c552?578e9d 9a18d9 0c5abe 158715 9c4a6b?d94c7e fc1b06?a1546b "
      "32329f?cd837f"},
     {"election", "", "", "election",
      "4968cd 33a54c?53987b a20fd0 adfe92?71eca3 0cbeca 0331dc?62907f 711f08?782d64 3d3f7f?91111d"},
@@ -38,15 +38,15 @@ constexpr auto kFirstEdition = std::to_array<EarlierLesson>({
     {"https", "", "", "https",
      "- 6af28a c12c39 e8e88d?9f8594 3892e7?b5c15d 50308a 34428c?99f2c0 f8efa3?7cd8bf 5a785e?5a53eb"},
     {"last-survivor", "6.6", "", "disaster",
-     "- b3c552 b3c552 9a18d9?19bec8 806f10?7c459d 869115 32329f?301415 9c4a6b?31418c fc1b06?8045fc"},
+     "- b3c552 b3c552 9a18d9?19bec8 806f10?7c459d 158715 32329f?301415 9c4a6b?31418c fc1b06?8045fc"},
     {"leader-dies", "", "", "leader-dies",
      "- 6e9bb3 8166e1?256649 81cc6d 953cb5?3b87b2 48fe74 77c65c?a6c39f 0f8b0e?1d40db c5d8da?a3d82b"},
     {"learner", "", "", "learner",
      "- 46f0ce 180b69?d7b7da 88c360 82ab2e 7d0f28?1487e6 7d0f28 ca7857?6a1745 57f5d8?732f91 6e39dc?9b9ff2"},
     {"leases", "", "", "leases",
-     "- 5b08cc 9965c7 a54c17?91b46f ce4adb 8ba157?1956c7 cfbfdf 3d6333?0f4446 7730f1?9f2529 631fef?78ba3e"},
+     "- 5b08cc 9965c7 a54c17?91b46f 4cda78 8ba157?1956c7 cfbfdf 3d6333?0f4446 33bb71?9f2529 631fef?78ba3e"},
     {"lost-write", "", "", "lost-write",
-     "d70997 a17891 5f6c9d?4e1d4b e37009 324452?e2bdbf 22c68a?8b5997 176e13?8ed252 9fd3fe?622d26"},
+     "d70997 a17891 5f6c9d?4e1d4b e37009 4c142a?e2bdbf 22c68a?8b5997 176e13?8ed252 9fd3fe?622d26"},
     {"old-term", "2.7", "9", "figure-8",
      "- bb2d74 13d5d4 13d5d4 4cb154?f67500 73aca2?67a718 baa094?531ace 73aca2 c9ff79?1908b4 16a8b3?be1d8c "
      "fe268b?03d528"},
@@ -64,7 +64,7 @@ constexpr auto kFirstEdition = std::to_array<EarlierLesson>({
     {"read-from-yesterday", "", "", "read-from-yesterday",
      "70a894 2f5d1d c402f3?63f042 57e89c 12deb0?c8de7b ded72e?6ca268 8b9391?45f98b 6623f5?e595aa"},
     {"reads", "", "", "reads",
-     "- - 1a6eb0 - f369c5 3e0e3f?86f9d3 168a44?b74eb3 7942d8 7942d8 a5ece8 af1b41?05a413 d5c18a?3ff2d4 "
+     "- - 0a08f1 - f369c5 3e0e3f?86f9d3 168a44?b74eb3 7942d8 7942d8 a5ece8 af1b41?05a413 d5c18a?3ff2d4 "
      "4c7426?efad16"},
     {"real-etcd", "", "", "real-etcd",
      "- f5edf6 d79ef0 2e4229?72c03d 41092c 961dfe?2d750e 4056bc?603347 281ed2?31e648 0dc263?d4d98a"},

@@ -57,7 +57,7 @@ steps:
       en: "A quorum is up. Members recognize each other as one cluster if they have the same member list and --initial-cluster-token."
       zh_CN: "多数派在运行了。只要成员名单和 --initial-cluster-token 相同，各成员就会认定彼此属于同一个集群。"
     point: ["at {leader} flags initial-cluster-token", "members"]
-  - first: {en: "Now we bring up all the members, and a client writes x = 1.", zh_CN: "接下来我们启动其余成员，一个客户端写入 x = 1。"}
+  - first: {en: "Now we bring up all the members, and a client writes x = 1.", zh_CN: "接下来我们让所有成员都运行起来，一个客户端写入 x = 1。"}
     do: ["heal", "start", {until: "running == members and calm"}, "put x 1"]
     wait: "running == members and calm"
     say:

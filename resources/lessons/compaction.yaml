@@ -94,7 +94,8 @@ steps:
       en: "Shrink the file as far as it will go, without deleting any key. The “Storage” tab has what you need."
       zh_CN: "不删除任何键，把文件缩到最小。需要的操作都在“空间”标签页里。"
     hints:
-      - {en: "Only a defragmentation after the compaction shrinks the file. Click n1 under “Defragment one node at a time”.", zh_CN: "压缩之后再整理碎片，文件才会缩小。请点击“逐个节点整理碎片”下面的 n1。", when: "purged(n1) >= mark"}
+      - {when: "purged(n1) < mark and db_size(n1) * 10 < before * 9", en: "That released the free pages, but old versions still take up space. Choose “Compact…”, and defragment again.", zh_CN: "空闲页释放了，但旧版本还占着空间。请选择“压缩…”，然后再整理一次碎片。"}
+      - {en: "The compaction freed pages, and a defragmentation releases them. Click n1 under “Defragment one node at a time”.", zh_CN: "压缩腾出了空闲页，整理碎片才会释放它们。请点击“逐个节点整理碎片”下面的 n1。", when: "purged(n1) >= mark"}
       - {en: "Start with “Compact…”, which removes the old versions.", zh_CN: "先选择“压缩…”，清除旧版本。"}
     solution: ["compact", "defragment n1"]
     mistakes:

@@ -131,8 +131,8 @@ steps:
       - ["restart {one}"]
     wait: "running > 1 and members > 1 and calm"
     say:
-      en: "The cluster is growing again, one member at a time. It needs three members before it can tolerate a failure."
-      zh_CN: "集群一次加一个成员，逐步恢复规模。要有三个成员，才经得起再失去一个。"
+      en: "The cluster is growing again, one member at a time. It needs three voters before it can tolerate a failure."
+      zh_CN: "集群一次加一个成员，逐步恢复规模。要有三个投票成员，才经得起再失去一个。"
     show: {picture: ring, tab: members}
     point: ["members", "node {newest}"]
 review:

@@ -123,8 +123,8 @@ steps:
       - {value: "{d}", right: "leader == d", expected: true}
       - {en: "None of them", zh_CN: "哪个都不能"}
     task:
-      en: "Bring it back: click {d} and choose “Start”."
-      zh_CN: "重启这个节点：点击 {d}，选择“启动”。"
+      en: "Let’s try {d}: click it and choose “Start”."
+      zh_CN: "用 {d} 试一试：点击它，选择“启动”。"
     next: {en: "Start {d}", zh_CN: "启动 {d}"}
     solution: ["start --node {d}"]
     done: "process(d) == 'running'"

@@ -28,7 +28,7 @@ steps:
       zh_CN: "客户端检查了应答的是谁：n1 出示了一张证书，由客户端信任的机构（CA）签发。"
     term: {en: "certificate", zh_CN: "证书"}
     point: ["at n1 connection Alice", "certificate CA", "certificate n1"]
-  - ask: {en: "A client with no certificate of its own tries to read x. What does it get?", zh_CN: "没有自己证书的客户端来读 x。它会得到什么？"}
+  - ask: {en: "n1 runs with --client-cert-auth. A client with no certificate tries to read x. What does it get?", zh_CN: "n1 启用了 --client-cert-auth。没有证书的客户端来读 x。它会得到什么？"}
     choices:
       - {en: "The value, because reading is harmless.", zh_CN: "得到值，因为读取没有害处。"}
       - {en: "An error, because n1 rejects the connection.", zh_CN: "得到错误，因为 n1 拒绝了连接。", right: "calm"}
@@ -61,8 +61,8 @@ steps:
     point: ["at n1 flags listen-peer-urls peer-cert-file peer-client-cert-auth"]
   - remember: {before: "revision"}
     task:
-      en: "Write another key over HTTPS. For a terminal of your own, the “Node” tab has the settings that etcdctl needs."
-      zh_CN: "通过 HTTPS 再写一个键。想用自己的终端，可以从“节点”标签页复制 etcdctl 需要的设置。"
+      en: "Write any key over HTTPS. For a terminal of your own, the “Node” tab has the settings that etcdctl needs."
+      zh_CN: "通过 HTTPS 写入任意一个键。想用自己的终端，可以从“节点”标签页复制 etcdctl 需要的设置。"
     hints:
       - {when: "revision > before", en: "That was a delete. Run the command with put KEY VALUE at the end.", zh_CN: "刚才是删除。请在命令末尾写上 put KEY VALUE。"}
       - {en: "The command passes three files, with --cacert, --cert and --key. You can also write the key from the app.", zh_CN: "这一行里有三个文件：--cacert、--cert 和 --key。在应用里写键也算。"}

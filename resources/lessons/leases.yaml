@@ -61,8 +61,8 @@ steps:
     do: ["start --node {boss}"]
     wait: "leader != '' and leases(leader) == 0 and deleted(leader, 'worker/1') > 0"
     say:
-      en: "The lease was revoked, and the key worker/1 was deleted along with it."
-      zh_CN: "租约被撤销了，键 worker/1 也随之删除。"
+      en: "The lease was revoked, and the key worker/1 was deleted along with it. We also restart {boss}."
+      zh_CN: "租约被撤销了，键 worker/1 也随之删除。我们还重启了 {boss}。"
     term: {en: "revoked", zh_CN: "撤销"}
     show: {select: "{leader}"}
     point: ["key worker/1 deleted"]
@@ -87,7 +87,7 @@ steps:
       en: "Create a key named temp that will disappear by itself."
       zh_CN: "创建一个名为 temp 的键，让它到时候自己消失。"
     hints:
-      - {when: "exists(leader, 'temp')", en: "temp has no lease, so it would stay forever. Write it again with --lease and the lease’s ID.", zh_CN: "temp 没有绑定租约，会一直留着。请加上 --lease 和租约的 ID，再写一次。"}
+      - {when: "exists(leader, 'temp')", en: "temp has no lease, so it would stay forever. Get one with etcdctl lease grant 600, and write temp again with --lease=ID.", zh_CN: "temp 没有绑定租约，会一直留着。用 etcdctl lease grant 600 申请一个，再加上 --lease=ID 重写 temp。"}
       - {when: "leases(leader) > 0", en: "You have a lease. Now run etcdctl put temp 1 --lease=ID, with the ID that was printed.", zh_CN: "租约有了。现在用刚才输出的 ID 执行 etcdctl put temp 1 --lease=ID。"}
       - {en: "Start with a lease: etcdctl lease grant 600", zh_CN: "先申请一个租约：etcdctl lease grant 600"}
     solution: ["at {leader} grant 3600 as own", "attach {own} temp 1"]
@@ -113,8 +113,8 @@ review:
       - {en: "Yes, etcd usually stops it in time.", zh_CN: "可以，etcd 通常会及时叫停它。"}
       - {en: "Yes, it can usually renew the lease later.", zh_CN: "可以，事后通常还能补上续约。", position: 2}
     say:
-      en: "A clock check isn’t enough, since the worker may be paused right after it. Fence each write: make it conditional on the create revision of the lock’s key."
-      zh_CN: "看时钟还不够，因为进程可能刚看完就被暂停。如果用租约实现锁，每次写入都要先比较锁键的 create revision，这叫做 fencing。"
+      en: "A clock check isn’t enough, as the worker may be paused right after it. Fence each write: make it conditional on the create revision of the leased key."
+      zh_CN: "看时钟还不够，因为进程可能刚看完就被暂停。每次写入都要先比较绑定租约的那个键的 create revision，这叫做 fencing。"
     replay: 7
   - ask: {en: "Ten keys are attached to one lease. How many renewals does it take to keep them all?", zh_CN: "十个键挂在一个租约上。需要续约几次？"}
     choices:

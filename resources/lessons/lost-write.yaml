@@ -63,8 +63,8 @@ steps:
     do: ["play lost-write --with-rule as light"]
     wait: "role(n3) == 'leader' and light == ''"
     say:
-      en: "n3 is again elected without x = 1. But this time the write was never acknowledged, so every safety check passes."
-      zh_CN: "n3 还是当选了，还是没有 x = 1。但这次写入从未得到确认，所以安全检查全部通过。"
+      en: "n3 is elected, and x = 1 is lost again. But this time the write was never acknowledged, so every safety check passes."
+      zh_CN: "n3 当选了，x = 1 又丢了。但这次写入从未得到确认，所以安全检查全部通过。"
     point: ["checks", "node n3"]
 review:
   - ask: {en: "Which writes does Raft guarantee to keep?", zh_CN: "Raft 保证哪些写入不会丢？"}

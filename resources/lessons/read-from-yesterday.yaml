@@ -45,7 +45,7 @@ steps:
       en: "n1 reports that x doesn’t exist. Nothing is wrong with the logs, yet the client got a stale read, so a safety check turns red."
       zh_CN: "n1 应答说没有 x。每份日志都没有问题，客户端却得到了旧的应答：一项安全检查变红了。"
     header: [checks]
-    point: ["client Alice", "checks"]
+    point: ["node n1", "checks"]
   - first: {en: "Now we restore the rule and replay the same steps on fresh nodes.", zh_CN: "现在恢复这条规则，换一批新节点，重放同样的步骤。"}
     do: ["play read-from-yesterday 8 --with-rule"]
     wait: "revision(n2) == 2 and role(n1) == 'leader'"

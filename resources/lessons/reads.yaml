@@ -24,8 +24,8 @@ steps:
     wait: "commit(a) >= entry(boss, 'put x = old') and commit(b) >= entry(boss, 'put x = old')"
     hold: timers
     say:
-      en: "{a} and {b} will elect a new leader, and {boss} has no way of finding out."
-      zh_CN: "{a} 和 {b} 会选出新的领导者，却没有人能通知 {boss}。"
+      en: "{a} and {b} will elect a new leader, and {boss} has no way of finding out. CheckQuorum is off, so it doesn’t step down."
+      zh_CN: "{a} 和 {b} 会选出新的领导者，却没有人能通知 {boss}。本课关掉了 CheckQuorum，所以它不会自行下台。"
     header: [leader]
     point: ["node {boss}"]
   - wait: "leader != boss and leader != '' and role(boss) == 'leader'"

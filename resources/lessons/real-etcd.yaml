@@ -34,7 +34,7 @@ steps:
     show: {disc: term}
     say:
       en: "In both clusters, n2 and n3 elected a new leader. n1 stepped down, and now asks for votes without raising its term."
-      zh_CN: "两个集群里，两个集群都从 n2、n3 中选出了新领导者。n1 下了台，正在试探能否当选，但任期不变。"
+      zh_CN: "两个集群里，n2 和 n3 都选出了新领导者。n1 下了台，正在试探能否当选，但任期不变。"
     header: [term]
     point: ["node n1"]
   - first: {en: "A client writes x = 8 to n2 in each cluster.", zh_CN: "客户端向两个集群的 n2 写入 x = 8。"}

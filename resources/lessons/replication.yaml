@@ -63,7 +63,7 @@ steps:
     choices:
       - {value: "{boss} to {b}"}
       - {value: "{boss} to {c}", right: "commit(boss) >= entry(boss, 'put x = 5')", expected: true}
-      - {en: "Neither, because all five disks are needed", zh_CN: "哪条都不行，五块磁盘都要存下它"}
+      - {en: "None, because all five disks are needed", zh_CN: "哪条都不行，五块磁盘都要存下它"}
     task:
       en: "Click the append that carries x = 5, which is waiting on its way to {c}, and choose “Deliver”."
       zh_CN: "带着 x = 5 的追加消息正停在去 {c} 的路上。点击它，选择“送达”。"
@@ -130,20 +130,20 @@ steps:
       zh_CN: "{leader} 把它们缺的都发了过去：五份日志又相同了。"
     show: {picture: logs, select: "{leader}"}
     point: ["entry put x = 5"]
-  - remember: {a: "follower(1)", b: "follower(2)", c: "follower(3)", mark: "revision"}
+  - remember: {a: "follower(1)", b: "follower(2)", c: "follower(3)", old: "leader", mark: "revision"}
     task:
       en: "Make a write hang, so that it can’t be committed."
       zh_CN: "让一次写入卡住，无法提交。"
     hints:
       - {when: "in_touch < majority", en: "Too few nodes are left to commit anything. Now click “Write”.", zh_CN: "剩下的节点已经提交不了任何内容。现在点击“写入”。"}
-      - {when: "revision > mark", en: "That write was committed, because three nodes could still store it. Take out another follower, then write again.", zh_CN: "这次写入提交了，因为仍有三个节点能存下它。再去掉一个跟随者，然后重新写入。"}
+      - {when: "revision > mark", en: "That write was committed, because a majority could store it. Leave the leader at most one follower, then write again.", zh_CN: "这次写入提交了，因为多数派能存下它。最多给领导者留一个跟随者，然后重新写入。"}
       - {en: "Three of the five nodes must store a write before it is committed.", zh_CN: "五个里要有三个存下它。"}
       - {en: "Choose “Freeze” from the menus of three followers, then write a key.", zh_CN: "在三个跟随者的菜单里选择“冻结”，然后写一个键。"}
     solution: ["pause {a}", "pause {b}", "pause {c}", {background: "put y 7"}]
     mistakes:
       - ["pause {a}", "pause {b}", "put y 7"]
       - ["pause {a}", "pause {b}", "pause {c}", {refused: "at {leader} get x as never"}]
-    wait: "(in_touch < majority or hanging >= majority) and (last(leader) > commit(leader) or (leader == '' and waiting > 0))"
+    wait: "((in_touch < majority or hanging >= majority) and (last(leader) > commit(leader) or (leader == '' and waiting > 0))) or (process(old) == 'running' and in_touch(old) < majority and last(old) > commit(old))"
     say:
       en: "The write is stuck without a quorum. A client gives up on such a write after a few seconds, but it may still be committed later."
       zh_CN: "凑不齐多数派，写入就卡住了。客户端几秒之后会放弃等待，但这次写入以后仍可能提交。"

@@ -94,6 +94,7 @@ steps:
       en: "This is the Keys workspace. Select x to see its versions. Then get x back to version 1."
       zh_CN: "这是键工作区。选中 x，看看它的各个版本。然后想办法让 x 回到版本 1。"
     hints:
+      - {when: "leader != '' and value(leader, 'y') != '2'", en: "This task is about x. Put y back to 2, because the next steps use it.", zh_CN: "这个任务针对的是 x。后面还要用到 y，请把它改回 2。"}
       - {when: "leader != '' and not exists(leader, 'x')", en: "x is gone. Now create it again with “New key…”.", zh_CN: "x 已经删除了。现在用“新建键…”重新创建它。"}
       - {when: "mod_revision(leader, 'x') > mark", en: "Every write raises the version, even of an old value. What could make it start over?", zh_CN: "每次写入都会让版本加 1，写回旧值也一样。怎样才能让它从头算起？"}
       - {en: "The version counts the writes since the key was created. Try “Delete”.", zh_CN: "版本记录的是键创建以来的写入次数。试试“删除”。"}
@@ -102,7 +103,7 @@ steps:
       - ["put x a"]
       - ["del x"]
       - ["del y", "put y 1"]
-    done: "leader != '' and version(leader, 'x') == 1"
+    done: "leader != '' and version(leader, 'x') == 1 and value(leader, 'y') == '2'"
     wait: "calm"
     show: {workspace: keys}
   - say:

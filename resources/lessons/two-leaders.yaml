@@ -32,6 +32,7 @@ steps:
       - {when: "last(n3) > last(n2)", en: "n3 now has an entry that n2 lacks, so it won’t vote for n2. Click “Reset this step”.", zh_CN: "n3 已经有了 n2 缺少的条目，不会再投给 n2。请点击“重置这一步”。"}
       - {when: "role(n2) == 'follower' or term(n2) != term(n1)", en: "n2 is no longer a candidate in n1’s term. Click “Reset this step”.", zh_CN: "n2 已经不是 n1 那个任期的候选人了。请点击“重置这一步”。"}
       - {en: "n2 needs n3’s vote. First its request has to get to n3, and then the vote has to get back.", zh_CN: "n2 需要 n3 的一票。它的请求要先到 n3，选票还要送回来。"}
+      - {en: "If you dropped the request or the vote, click “Reset this step”.", zh_CN: "如果你丢弃了请求或选票，请点击“重置这一步”。"}
     solution: ["play two-leaders"]
     mistakes:
       - ["hold n1 n3 --off"]

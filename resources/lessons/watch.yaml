@@ -56,7 +56,7 @@ steps:
       zh_CN: "节点从存储中读出 {old_events} 个历史事件，按顺序发给了客户端。这个 watcher 已经追上，于是进入 synced 组。"
     show: {accent: synced}
     point: ["layer synced"]
-  - first: {en: "That client leaves, and two new clients start watching. Then another client writes job/1 = ok.", zh_CN: "这个客户端离开了，又有两个客户端开始监听。然后另一个客户端写入 job/1 = ok。"}
+  - first: {en: "That watch is canceled, and two new ones start. Then a client writes job/1 = ok.", zh_CN: "这个监听取消了，又开始了两个新的监听。然后一个客户端写入 job/1 = ok。"}
     do:
       - "at {node} cancel past"
       - {until: "watchers(node) <= 1"}
@@ -98,7 +98,7 @@ steps:
     show: {layers: [keys], accent: keys}
     point: ["layer keys"]
   # The large values fill the connection's buffers. These 120 writes can't fill the queue, which holds 130 batches.
-  - first: {en: "The range watcher’s client stops reading, but its keys keep changing.", zh_CN: "范围 watcher 的客户端不再读取，但它监听的键还在不断变更。"}
+  - first: {en: "We cancel the key watcher. The range watcher’s client stops reading, but its keys keep changing.", zh_CN: "我们取消单键 watcher。范围 watcher 的客户端不再读取，但它监听的键还在不断变更。"}
     do:
       - "at {node} cancel one"
       - "at {node} hold jobs"

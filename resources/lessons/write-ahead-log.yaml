@@ -50,9 +50,11 @@ steps:
       zh_CN: "接着，{boss} 把条目应用到内存中的存储。存储稍后才保存到后端（backend）文件，我们暂停了这一步。"
     show: {layers: [stores], accent: stores}
     point: ["key x = 5"]
+  # The timers are held, so that the survivors elect no leader while the student kills the nodes one by one.
   - first: {en: "A client writes a = 1.", zh_CN: "一个客户端写入 a = 1。"}
     do: ["at {boss} put a 1"]
     wait: "disks_with('put a = 1') == 3 and calm"
+    hold: timers
     say:
       en: "The consistent index is the last entry that the backend contains. It usually catches up within 100 ms, but we have stalled it at {saved(boss)}."
       zh_CN: "一致性索引（consistent index）标明后端保存到了哪个条目。它通常在 100 毫秒内就会跟上，但我们让它停在了 {saved(boss)}。"

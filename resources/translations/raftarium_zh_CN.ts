@@ -348,8 +348,8 @@
         <translation>每个节点都会丢弃键的旧版本（约 %1），并保留每个键的最新版本。此后，对更早修订版本的读取和监听都会被拒绝。</translation>
     </message>
     <message>
-        <source>%1 will rewrite its store to a new file, leaving out the free pages. The node cannot apply entries until the rewrite finishes. The other nodes keep running.</source>
-        <translation>%1 会把存储重写到一个没有空闲页的新文件。完成之前它不应用任何条目，其他节点照常运行。</translation>
+        <source>%1 will rewrite its store to a new file, leaving out the free pages. The node cannot apply entries until the rewrite finishes. Other nodes are not affected.</source>
+        <translation>%1 会把存储重写到一个没有空闲页的新文件。完成之前它不应用任何条目。其他节点不受影响。</translation>
     </message>
     <message>
         <source>Writes are rejected until the alarm is disarmed.</source>
@@ -9916,8 +9916,8 @@
         <translation>每秒 %1&#xa0;次失败</translation>
     </message>
     <message>
-        <source>Generate client writes</source>
-        <translation>生成客户端写入</translation>
+        <source>Generate writes</source>
+        <translation>持续写入</translation>
     </message>
     <message>
         <source>no response yet</source>
@@ -25636,7 +25636,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>recorded commit %1</source>
-        <translation>提交索引 %1</translation>
+        <translation>已记录的提交索引 %1</translation>
     </message>
 </context>
 <context>

@@ -205,6 +205,17 @@ private slots:
         QCOMPARE(header(), "step 2 of 2");
     }
 
+    void aTasksLoadEndsWithTheTask() {
+        open(
+            "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm}\n"
+            "  - {task: Write, hints: [Use the load], solution: [at n1 fill a/ 5 1], wait: revision > 3, say: Done}\n");
+        QVERIFY(reaches(LessonPlayer::Task));
+        m_session->load()->start();
+        QVERIFY(m_session->load()->running());
+        QVERIFY(reaches(LessonPlayer::Reading));
+        QVERIFY(!m_session->load()->running());
+    }
+
     void onlyTheMessageOnTheTasksLinkMayBeDelivered() {
         open(
             "cluster: {nodes: 3}\nsteps:\n  - {wait: calm}\n"

@@ -69,6 +69,15 @@ private slots:
         QCOMPARE(script.findings().fate, EntryFate::committed);
     }
 
+    void aLateResponseStillBelongsToItsClient() {
+        Script script = timedOutWrite();
+        ClientRequest response;
+        response.requestId = script.findings().requestId;
+        response.phase = RequestPhase::answered;
+        script.add(1, response);
+        QVERIFY(script.state.calls.at(response.requestId).named);
+    }
+
     void aWriteIsOverwrittenOnlyWhenItsLeaderDropsIt() {
         Script script = timedOutWrite();
         script.append(2, 4, 3, "noop");

@@ -155,6 +155,10 @@ void followClients(ClusterState& state, const NodeState& node, const Event& even
     if ((kindSetOf(event) & kRelevant) == 0) return;
     if (const auto* request = std::get_if<ClientRequest>(&event.kind)) {
         if (request->phase == RequestPhase::received) matchRequest(state, node.id, *request);
+        // A response can come so late that its call was forgotten, and has just been added again.
+        if (const auto call = state.calls.find(request->requestId);
+            call != state.calls.end() && isClaimed(state, call->first))
+            call->second.named = true;
         return;
     }
     const auto* change = std::get_if<LeaseChanged>(&event.kind);

@@ -19,7 +19,7 @@ ControlGroup {
 
     Toggle {
         width: parent.width
-        text: qsTr("Generate client writes")
+        text: qsTr("Generate writes")
         enabled: !root.session.api.readOnly
         checked: root.load.running
         onToggled: {

@@ -31,7 +31,7 @@ Column {
         id: defragmentQuestion
         property string member
         title: qsTr("Defragment %1?").arg(member)
-        body: qsTr("%1 will rewrite its store to a new file, leaving out the free pages. The node cannot apply entries until the rewrite finishes. The other nodes keep running.").arg(member)
+        body: qsTr("%1 will rewrite its store to a new file, leaving out the free pages. The node cannot apply entries until the rewrite finishes. Other nodes are not affected.").arg(member)
         yes: qsTr("Defragment")
         danger: true
         onAccepted: root.view.defragment(member)

@@ -67,7 +67,7 @@ Grid {
 
             Shortcut {
                 sequence: item.choice.letter
-                enabled: root.selectable
+                enabled: root.selectable && !(root.picking && item.choice.pickable)
                 onActivated: item.picked()
             }
         }

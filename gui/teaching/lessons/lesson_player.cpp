@@ -191,6 +191,7 @@ void LessonPlayer::followRun() {
         m_session.views()->setCaptions(m_playback.recorded);
     }
     if (position == previous) return;
+    if (previous.second == Phase::task) m_session.load()->stop();  // the following steps describe a quiet cluster
     // A step without text can begin and end within one update. Its view still applies to the steps after it.
     const std::size_t firstUnseen = previous.first + (previous.second == Phase::starting ? 0 : 1);
     if (run.phase() == Phase::starting ? run.step() > firstUnseen : newStep) beginStep();

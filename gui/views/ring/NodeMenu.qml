@@ -37,7 +37,7 @@ PopupMenu {
     function send(kind: int) { session.clients.send(kind, node) }
 
     minWidth: 144 * Theme.u  // so that it fits beside its node
-    heading: node.length > 0 ? qsTr("%1 · %2").arg(node).arg(line) : ""
+    heading: node.length > 0 && line.length > 0 ? qsTr("%1 · %2").arg(node).arg(line) : node
 
     MenuEntry {
         offered: root.follows && root.can(Actions.TimeOut)

@@ -43,6 +43,13 @@ bool standsAtAnother(const StageFrame& frame, const QRectF& rect, std::pair<std:
     });
 }
 
+// A note's place can be taken later, by a node that moves or a label that appears.
+bool coversLayout(const StageLayout& layout, const std::vector<QRectF>& places) {
+    return std::ranges::any_of(places, [&layout](const QRectF& place) {
+        return std::ranges::any_of(layout.taken(), [&place](const QRectF& one) { return one.intersects(place); });
+    });
+}
+
 QFont noteFont() {
     QFont font(Theme::instance()->sans());
     font.setPixelSize(Theme::instance()->bodySize());
@@ -106,7 +113,8 @@ bool StageNotes::refresh(const StageFrame& frame, const std::vector<std::vector<
     const std::vector<Note> notes = collect(frame, groups, names);
     QStringList said;
     for (const Note& note : notes) said << note.text << note.more;
-    if (said == m_said && !coversHeldMessage(frame, m_places) && (!said.isEmpty() || m_list.isEmpty()))
+    const bool inTheWay = coversHeldMessage(frame, m_places) || coversLayout(*frame.layout, m_places);
+    if (said == m_said && !inTheWay && (!said.isEmpty() || m_list.isEmpty()))
         return false;  // forget() leaves what is shown
     m_said = said;
     const bool hadAny = !m_list.isEmpty();
