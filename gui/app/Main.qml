@@ -300,6 +300,7 @@ T.ApplicationWindow {
         onExerciseRequested: name => window.openExercise(name)
         onExerciseFileRequested: window.openExerciseFile()
         onSubmissionsRequested: window.openSubmissions()
+        guideOpen: guidance.guideOpen
         onTourRequested: guidance.showTour()
         onGuideRequested: guidance.show("guide")
         onOpenRequested: dialogPage => openHost.show(dialogPage)

@@ -13,7 +13,7 @@ steps:
   - wait: "calm"
     say:
       en: "The ring around each follower shows its election timeout. It drains steadily, and every heartbeat from {leader} refills it."
-      zh_CN: "跟随者外面的圆环就是它的选举超时，会一点点走空；{leader} 每来一次心跳，圆环就重新填满。"
+      zh_CN: "跟随者外面的圆环就是它的选举超时，会逐渐缩短；{leader} 每来一次心跳，圆环就重新填满。"
     term: {en: "election timeout", zh_CN: "选举超时"}
     point: ["timers", "at {leader} message heartbeat"]
   - do: ["hold '*' timers"]
@@ -128,7 +128,7 @@ review:
 plan:
   - {minutes: 3, en: "Watch the rings for a minute. What refills them?", zh_CN: "看一分钟圆环。是什么把它们重新填满？"}
   - {minutes: 8, en: "Run the lesson. Let a student take the controls for the task.", zh_CN: "上这一课；到任务时请一名学生操作。"}
-  - {minutes: 10, en: "Switch the pace to the Raft paper’s timing, then to etcd’s. What changes, and what stays the same?", zh_CN: "把节奏换成论文的，再换成 etcd 的：什么没变，什么变了？"}
+  - {minutes: 10, en: "Switch the pace to the Raft paper’s timing, then to etcd’s. What changes, and what stays the same?", zh_CN: "把节奏改为“论文”，再改为“etcd”：什么没变，什么变了？"}
 misconceptions:
   - wrong: {en: "The old leader appoints the new one.", zh_CN: "新领导者由旧领导者指定。"}
     right: {en: "Leaders are always elected. Even a leadership transfer just tells a follower to start an election right away.", zh_CN: "由选票产生。即使是移交，也只是让某个跟随者立即请求投票。"}

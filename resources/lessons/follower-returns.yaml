@@ -103,7 +103,7 @@ review:
 plan:
   - {minutes: 3, en: "You were out sick for a week. How do you find out what you missed?", zh_CN: "你病了一周。怎样弄清错过了什么？"}
   - {minutes: 7, en: "Run the lesson.", zh_CN: "上这一课。"}
-  - {minutes: 15, en: "Choose “Try it yourself”, and kill, freeze and isolate a follower in turn. On the timeline, compare how it comes back each time.", zh_CN: "选择“自己动手”，依次杀死、冻结和隔离一个跟随者。在时间轴上比较它每次是怎样回来的。"}
+  - {minutes: 15, en: "Choose “Try it yourself”, and kill, freeze and isolate a follower in turn. On the timeline, compare how it comes back each time.", zh_CN: "选择“自己动手”，依次杀死、冻结和隔离一个跟随者。在时间线上比较它每次是怎样回来的。"}
 misconceptions:
   - wrong: {en: "A returning node brings its old data back into the cluster.", zh_CN: "回来的节点会把旧数据带进集群。"}
     right: {en: "The node returns as a follower, and any entries that conflict with the leader’s log are discarded.", zh_CN: "它只是跟随：与领导者日志不符的部分会被截掉。"}

@@ -169,7 +169,7 @@ review:
 plan:
   - {minutes: 3, en: "Split the class into two groups that can’t talk to each other. Who gets to decide where to have lunch?", zh_CN: "把班级分成两半，互相不能说话。谁来决定午饭？"}
   - {minutes: 10, en: "Run the lesson. Let a student draw the partitions.", zh_CN: "上这一课；由一名学生来划分区。"}
-  - {minutes: 5, en: "On the timeline, compare how the terms change with and without PreVote.", zh_CN: "在时间轴上比较：打开和关闭 PreVote 时，任期各是怎样变化的。"}
+  - {minutes: 5, en: "On the timeline, compare how the terms change with and without PreVote.", zh_CN: "在时间线上比较：打开和关闭 PreVote 时，任期各是怎样变化的。"}
 misconceptions:
   - wrong: {en: "When a partition heals, the data from the two sides is merged.", zh_CN: "分区修复后，两边的数据会合并。"}
     right: {en: "The minority side couldn’t commit anything, so there is nothing to merge.", zh_CN: "其中一边什么也提交不了，所以没有可合并的。"}

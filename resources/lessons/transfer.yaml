@@ -103,7 +103,7 @@ review:
 plan:
   - {minutes: 3, en: "In a relay race, when does the second runner start running?", zh_CN: "接力赛：第二棒什么时候起跑？"}
   - {minutes: 5, en: "Run the lesson.", zh_CN: "上这一课。"}
-  - {minutes: 15, en: "Kill the leader, then try a transfer. Compare the two gaps in the client lane of the timeline.", zh_CN: "先杀死领导者，再做一次移交：在时间轴的客户端泳道上比较两次停顿。"}
+  - {minutes: 15, en: "Kill the leader, then try a transfer. Compare the two gaps in the client lane of the timeline.", zh_CN: "先杀死领导者，再做一次移交：在时间线的客户端泳道上比较两次停顿。"}
 misconceptions:
   - wrong: {en: "A transfer appoints the new leader.", zh_CN: "移交就是指定新领导者。"}
     right: {en: "A transfer only tells the chosen node to start an election as soon as it has caught up.", zh_CN: "移交只是让选定的节点在追上日志后立即发起选举。"}

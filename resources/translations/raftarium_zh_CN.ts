@@ -7105,7 +7105,7 @@
     </message>
     <message>
         <source>The timeline</source>
-        <translation>时间轴</translation>
+        <translation>时间线</translation>
     </message>
     <message>
         <source>The header</source>
@@ -7125,7 +7125,7 @@
     </message>
     <message>
         <source>The caption describes what the stage shows right now. During a lesson, the lesson’s text appears here.</source>
-        <translation>解说描述舞台此刻的画面。上课时，这里显示课程内容。</translation>
+        <translation>字幕描述舞台此刻的画面。上课时，这里显示课程内容。</translation>
     </message>
     <message>
         <source>Pause the cluster, step it, or change its speed. Everything is recorded, so you can also drag here to go back in time.</source>
@@ -8359,6 +8359,10 @@
         <source>The Keys workspace may still find them in the WAL.</source>
         <translation>“键”工作区也许还能从 WAL 中找到它们。</translation>
     </message>
+    <message>
+        <source>There were no keys at revision %1</source>
+        <translation>修订版本 %1 时还没有任何键</translation>
+    </message>
 </context>
 <context>
     <name>KeyMenu</name>
@@ -8590,7 +8594,7 @@
     </message>
     <message>
         <source>Timeline lanes</source>
-        <translation>时间轴的泳道</translation>
+        <translation>时间线的泳道</translation>
     </message>
     <message>
         <source>Appearance</source>
@@ -9705,7 +9709,7 @@
     </message>
     <message>
         <source>Restart the checks from the nodes’ current state. The violation stays marked on the timeline.</source>
-        <translation>检查从各节点现在的状态重新开始。时间轴上的标记会保留。</translation>
+        <translation>检查从各节点现在的状态重新开始。时间线上的标记会保留。</translation>
     </message>
     <message>
         <source>%1 (not checked)</source>
@@ -10309,7 +10313,7 @@
     </message>
     <message>
         <source>To undo this, go back on the timeline.</source>
-        <translation>要撤销此操作，请在时间轴上回退。</translation>
+        <translation>要撤销此操作，请在时间线上回退。</translation>
     </message>
     <message>
         <source>This cannot be undone.</source>
@@ -11744,7 +11748,7 @@
     </message>
     <message>
         <source>Timeline lanes</source>
-        <translation>时间轴的泳道</translation>
+        <translation>时间线的泳道</translation>
     </message>
     <message>
         <source>Presenter mode</source>
@@ -11992,7 +11996,7 @@
     </message>
     <message>
         <source>Next caption</source>
-        <translation>下一条解说</translation>
+        <translation>下一条字幕</translation>
     </message>
     <message>
         <source>Replay slowly</source>
@@ -13904,11 +13908,11 @@
     </message>
     <message>
         <source>It ties with {0} for the most up-to-date log and has the newest database.</source>
-        <translation>它与 {0} 的日志并列最新，而且它的数据库最新。</translation>
+        <translation>它的日志与 {0} 的一样新，而且它的数据库最新。</translation>
     </message>
     <message>
         <source>It ties with {0} for the most up-to-date log, and no database among them is newer.</source>
-        <translation>它与 {0} 的日志并列最新，而且数据库也不比这些成员的旧。</translation>
+        <translation>它的日志与 {0} 的一样新，而且数据库也不比这些成员的旧。</translation>
     </message>
     <message>
         <source>Still running</source>
@@ -15283,7 +15287,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>Runs Raftarium’s node at revision %1, so it does not prove that etcd will start.</source>
-        <translation>在修订版本 %1 运行 Raftarium 的节点，因此不能证明 etcd 能启动。</translation>
+        <translation>新集群使用 Raftarium 的节点（数据截至修订版本 %1），因此不能证明 etcd 能启动。</translation>
     </message>
     <message>
         <source>Runs Raftarium’s node, so it does not prove that etcd will start.</source>
@@ -19064,11 +19068,11 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>The recording opens at the start of the attempt.</source>
-        <translation>录制已定位到练习开始的时刻。</translation>
+        <translation>录像已定位到练习开始的时刻。</translation>
     </message>
     <message>
-        <source>The recording opens at the moment goal %1 was reached.</source>
-        <translation>录制已定位到达成目标 %1 的时刻。</translation>
+        <source>The recording opens just before goal %1 was reached.</source>
+        <translation>录像已定位到达成目标 %1 之前。</translation>
     </message>
     <message>
         <source>Go to the start of the attempt</source>
@@ -19453,7 +19457,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>Go back to the previous caption (←)</source>
-        <translation>回到上一条解说（←）</translation>
+        <translation>回到上一条字幕（←）</translation>
     </message>
     <message>
         <source>Step ›</source>
@@ -19485,7 +19489,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>Go to the next caption (→)</source>
-        <translation>跳到下一条解说（→）</translation>
+        <translation>跳到下一条字幕（→）</translation>
     </message>
     <message>
         <source>Restart nodes to rewind again</source>
@@ -20414,7 +20418,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>Show the equivalent command beside the caption after each action</source>
-        <translation>每次操作后，在解说旁显示等效的命令</translation>
+        <translation>每次操作后，在字幕旁显示等效的命令</translation>
     </message>
     <message>
         <source>Hide panels</source>

@@ -4,6 +4,7 @@
 // These tests use the welcome screen, the lesson browser and the palette's topic search with the keyboard.
 #include "cluster/course/thumbnail.h"
 #include "gui/app/startup/options.h"
+#include "gui/session/models/text/language.h"
 #include "gui/teaching/browser/browser_state.h"
 #include "gui/teaching/browser/thumbnail_icons.h"
 #include "gui/teaching/laboratory/laboratory.h"
@@ -51,6 +52,19 @@ private slots:
         QCOMPARE(m_lessons->name(), "opener");
         QVERIFY(!isOpen("welcomeScreen") && !m_lessons->catalog()->offering());
         QCOMPARE(clusterRequests.size(), 0);
+    }
+
+    void welcomeStaysWhenTheLanguageChanges() {
+        startWith(BrowserState::Welcome);
+        Language language;
+        language.use("zh_CN");
+        QTRY_COMPARE(named("welcomeGuide")->property("text").toString(), "指南");
+        QVERIFY(isOpen("welcomeScreen") && m_lessons->catalog()->offering());
+        QVERIFY(QMetaObject::invokeMethod(named("welcomeGuide"), "clicked"));
+        QTRY_VERIFY(isOpen("guide"));
+        press(Qt::Key_Escape);
+        QTRY_VERIFY(!isOpen("guide"));
+        QVERIFY(isOpen("welcomeScreen"));
     }
 
     void clusterStartsOnlyAfterBrowsing() {

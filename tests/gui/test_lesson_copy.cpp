@@ -134,6 +134,22 @@ private slots:
         QVERIFY(m_lessons->state() == LessonPlayer::Reading && holds(*m_session, same.c_str()));
     }
 
+    void theTimersStayFreeWhenTheCopyGoesBack() {
+        openLesson(
+            "cluster: {nodes: 3}\nrewindable: true\nsteps:\n  - {wait: calm, hold: timers}\n"
+            "  - {do: [put x 1], hold: timers, wait: calm, say: One}\n");
+        QVERIFY(reaches(LessonPlayer::Reading));
+        click("tryItYourself");
+        Session& copy = *m_copy->session();
+        QTRY_VERIFY_WITH_TIMEOUT(copy.controllable() && holds(copy, "leader == n1 and revision == 2"), kWithinMs);
+        copy.player()->seek(copy.player()->edgeNs() - base::kSecond / 4);
+        QTRY_VERIFY_WITH_TIMEOUT(copy.rewind()->continuesFromHere(), kWithinMs);
+        copy.actions()->node(Actions::Kill, "n1");
+        QTRY_VERIFY_WITH_TIMEOUT(!copy.rewind()->busy() && holds(copy, "process(n1) == 'stopped'"), kWithinMs);
+        copy.time()->resume();
+        QTRY_VERIFY_WITH_TIMEOUT(holds(copy, "leader != '' and leader != n1"), kWithinMs);
+    }
+
     void theCopyOfAScheduleRunsFreelyWithoutTheRule() {
         openLesson(schedule());
         QVERIFY(reaches(LessonPlayer::Reading));

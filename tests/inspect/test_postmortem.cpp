@@ -96,6 +96,19 @@ private Q_SLOTS:
         QVERIFY(directoryContent(path()) == before);
     }
 
+    void aCompactionThatTheDatabaseHasIsNotCalledFailed() {
+        etcdserverpb::CompactionRequest compaction;
+        compaction.set_revision(5);
+        const raft::Index applied = m_log.request(wire::RequestField::compaction, compaction);
+        m_log.request(wire::RequestField::compaction, compaction);  // what a replay sees after etcd 3.4
+        compaction.set_revision(4);
+        const raft::Index last = m_log.request(wire::RequestField::compaction, compaction);
+        write({.id = 3, .log = m_log, .commit = last, .applied = applied});
+        const PostMortemReport report = examine();
+        QCOMPARE(report.walOnlyWrites.at(0).outcome.value().error, "");
+        QVERIFY(report.walOnlyWrites.at(1).outcome.value().error.ends_with("has been compacted"));
+    }
+
     void forcesTheMemberWithTheHighestCommit() {
         write(1, 35, 33, 25);
         write(2, 35, 29, 29);

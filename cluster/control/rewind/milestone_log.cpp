@@ -68,6 +68,7 @@ void MilestoneLog::insert(observe::TimeNs stampNs, std::optional<Milestone> mile
 }
 
 void MilestoneLog::addAction(observe::TimeNs stampNs, const Action& action) {
+    if (action == holdTimers(false)) return;  // the app does this by itself, in the copy of a lesson
     insert(stampNs, actionMilestone(action));
     const auto* const resolve = std::get_if<ResolveHeld>(&action);
     if (resolve == nullptr || resolve->message.node.empty()) return;

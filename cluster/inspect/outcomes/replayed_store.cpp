@@ -203,7 +203,13 @@ base::Status ReplayedStore::apply(const raft::Entry& entry) {
         const wire::DecodedRequest& request = m_decoder.decode(entry.data.view());
         const auto response = applyRequest(entry, request, outcome);
         outcome.revokes = std::holds_alternative<mvcc::LeaseRevokeOp>(request.store);
-        if (!response) {
+        const auto* const compaction = std::get_if<mvcc::CompactOp>(&request.store);
+        if (!response && compaction != nullptr && compaction->revision == m_startCompactRevision &&
+            m_store.revision() == m_startRevision) {
+            // etcd 3.4 saves a compaction without advancing the consistent index, so this entry may be the one that
+            // the database already has.
+            outcome.isOpen = true;
+        } else if (!response) {
             const base::Error& error = response.error();
             if (error.api == 0 && error.code != base::Errc::invalidArgument) return error;
             outcome.error = error.api != 0 ? static_cast<std::uint8_t>(error.api) : kInvalidRequestOutcome;

@@ -30,6 +30,7 @@ Item {
     required property Item caption
     required property LessonPlayer lessons  // may be null
     required property LessonCopy lessonCopy  // may be null
+    readonly property bool guideOpen: (guide.item as GuideWindow)?.visible ?? false
     signal sheetAsked()
     signal aboutRequested()
     signal openAsked(int page)
@@ -66,7 +67,7 @@ Item {
     TermCard {
         id: words
         window: root.window
-        quiet: page.opened || palette.opened || tour.opened || ((guide.item as GuideWindow)?.opened ?? false)
+        quiet: page.opened || palette.opened || tour.opened || root.guideOpen
     }
     GlossaryPage {
         id: page

@@ -21,6 +21,7 @@ Item {
     required property BrowserState browserState // may be null
     property ExerciseRunner exercises: null
     property GradeBook grades: null
+    property bool guideOpen: false
     property var completedExercises: exercises?.completed ?? []  // their names
     readonly property LessonBrowser browser: browserLoader.item as LessonBrowser
     readonly property WelcomeScreen welcome: welcomeLoader.item as WelcomeScreen
@@ -112,6 +113,8 @@ Item {
         target: root.session
         enabled: root.welcome?.visible ?? false
         function onPhaseChanged() {
+            if (root.session.phase === Session.Empty)
+                return  // only the language has changed
             root.clusterDeferred = false
             root.dismissWelcome()
         }
@@ -152,6 +155,8 @@ Item {
         id: welcomeLoader
         active: false
         sourceComponent: WelcomeScreen {
+            modal: !root.guideOpen  // in Qt 6.4, a modal popup takes the wheel even from a popup above it
+            onModalChanged: if (modal && opened) contentItem.forceActiveFocus()
             onLanguageChosen: language => root.session.settings.language = language
             onOpenerRequested: {
                 root.dismissWelcome()

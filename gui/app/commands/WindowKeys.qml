@@ -90,14 +90,11 @@ Item {
     Shortcut { enabled: root.inspector.visible; sequence: "Ctrl+PgUp"; onActivated: root.inspector.step(-1) }
     Shortcut { enabled: root.letters; sequence: "E"; onActivated: root.panes.toggleFeed() }
     Shortcut { enabled: root.letters && !root.asking; sequence: "D"; onActivated: root.panes.lanesShown = !root.panes.lanesShown }
-    Shortcut { enabled: !root.typing; sequence: "T"; onActivated: Theme.toggle() }
     Shortcut { enabled: !root.typing; sequence: "R"; onActivated: Theme.reducedMotion = !Theme.reducedMotion }
     Shortcut { enabled: !root.typing; sequences: ["?", "Shift+?"]; onActivated: root.sheetAsked() }
     Shortcut { enabled: root.stageShown; sequence: "Escape"; onActivated: root.goBack() }
     // From what is shown, which the window may keep below what was asked for.
-    Shortcut { sequences: ["Ctrl++", "Ctrl+="]; onActivated: Theme.scale = Theme.u * 1.1 }
-    Shortcut { sequence: "Ctrl+-"; onActivated: Theme.scale = Theme.u / 1.1 }
-    Shortcut { sequence: "Ctrl+0"; onActivated: Theme.scale = 1 }
+    AppearanceKeys { typing: root.typing }
 
     Instantiator {
         model: 9

@@ -22,10 +22,12 @@ LessonCopy::LessonCopy(LessonPlayer& lessons, Session& lessonSession, ClusterLin
     m_session.setHistoryFolder(historyFolder);
     m_session.time()->allowAutoSpeed();
     connect(m_session.actions(), &Actions::copied, &m_second, &SecondCluster::open);
-    connect(&m_link, &ClusterLink::opened, this, [this] {
-        // The lesson may have frozen the timers for a discussion.
+    // The lesson may have frozen the timers for a discussion, and a rewind can go back into that time.
+    const auto releaseTimers = [this] {
         if (m_exact) (void)m_link.cluster()->apply(control::holdTimers(false));
-    });
+    };
+    connect(&m_link, &ClusterLink::opened, this, releaseTimers);
+    connect(m_session.rewind(), &RewindControl::aboutToAct, this, releaseTimers);
     connect(&m_link, &ClusterLink::failed, this, &LessonCopy::fail, Qt::QueuedConnection);
     connect(&m_lessons, &LessonPlayer::settled, this, &LessonCopy::copyCluster);
     connect(&m_lessons, &LessonPlayer::lessonChanged, this, [this] {

@@ -45,6 +45,8 @@ Column {
             id: typed
             width: parent.width - x
             placeholderText: root.all ? qsTr("file") : qsTr("file or folder")
+            // An absolute path that is typed or pasted after the suggested folder replaces it.
+            onTextEdited: if (text.includes("//")) text = text.slice(text.lastIndexOf("//") + 1)
             onAccepted: root.accepted()
             Keys.onDownPressed: if (list.count > 0) { list.currentIndex = 0; list.forceActiveFocus(Qt.TabFocusReason) }
         }

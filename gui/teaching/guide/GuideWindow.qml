@@ -68,6 +68,7 @@ T.Popup {
     }
 
     contentItem: Item {
+        AppearanceKeys { enabled: root.opened }
         Keys.onPressed: event => {
             const screens = {[Qt.Key_Up]: -0.1, [Qt.Key_Down]: 0.1, [Qt.Key_PageUp]: -0.9, [Qt.Key_PageDown]: 0.9,
                              [Qt.Key_Home]: -1000, [Qt.Key_End]: 1000}[event.key]

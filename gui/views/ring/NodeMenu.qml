@@ -36,6 +36,16 @@ PopupMenu {
     }
     function send(kind: int) { session.clients.send(kind, node) }
 
+    // The entry for this key is in a submenu, where it works only while that is open.
+    readonly property Shortcut explainKey: Shortcut {
+        enabled: root.opened && !more.opened
+        sequence: "W"
+        onActivated: {
+            root.session.why.askNode(root.node)
+            root.dismiss()
+        }
+    }
+
     minWidth: 144 * Theme.u  // so that it fits beside its node
     heading: node.length > 0 && line.length > 0 ? qsTr("%1 · %2").arg(node).arg(line) : node
 
@@ -107,6 +117,7 @@ PopupMenu {
         }
     }
     PopupMenu {
+        id: more
         title: qsTr("More")
 
         MenuEntry { text: qsTr("Explain this state"); keys: "W"; onChosen: root.session.why.askNode(root.node) }

@@ -65,4 +65,5 @@ QtObject {
     }
 
     onNewestChanged: history.refreshSoon()
+    onTreeRevisionChanged: history.refreshSoon()  // the node that is read can apply a write after the others
 }

@@ -279,6 +279,7 @@ void RewindControl::finish() {
         m_actions.say(tr("The nodes have restarted. You can go back to any moment from now on."), {}, false);
     if (m_request.branch != 0 && m_past.restart != control::Past::Restart::none)
         m_actions.say(say(control::restartText(m_past.restart)), {}, true);
+    if (!pending.empty()) emit aboutToAct();
     for (const auto& perform : pending) perform();
 }
 

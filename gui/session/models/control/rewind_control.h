@@ -81,6 +81,7 @@ signals:
     void stateChanged();
     void failureChanged();
     void undoConfirmationRequested();
+    void aboutToAct();  // the cluster has gone back, and the action that caused this is next
 
 private:
     // A rewind goes through these states in order, and back to idle. It skips those that it does not need.

@@ -70,7 +70,7 @@ Card {
         WrappedLabel {
             text: root.book.replayedGoal < 0
                   ? qsTr("The recording opens at the start of the attempt.")
-                  : qsTr("The recording opens at the moment goal %1 was reached.").arg(root.book.replayedGoal + 1)
+                  : qsTr("The recording opens just before goal %1 was reached.").arg(root.book.replayedGoal + 1)
         }
         Column {
             width: parent.width

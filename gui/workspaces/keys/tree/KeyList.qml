@@ -239,13 +239,16 @@ FocusScope {
                qsTr("No deleted key contains “%1”")][root.tree.where].arg(root.tree.typed)
             : root.tree.where === KeyTree.Deleted ? qsTr("No deleted keys are stored")
             : prefixBar.prefix.length > 0 ? qsTr("No key starts with “%1”").arg(prefixBar.prefix)
-            : root.session.phase === Session.Replay ? qsTr("No keys have changed yet") : qsTr("The store is empty")
+            : root.session.phase === Session.Replay ? qsTr("No keys have changed yet")
+            : root.tree.revision > 0 ? qsTr("There were no keys at revision %1").arg(root.tree.revision)
+            : qsTr("The store is empty")
         text: !root.ready && root.remote ? qsTr("Raftarium keeps trying. Check your network connection or tunnel.")
             : !root.ready ? (root.session.phase === Session.Replay ? "" : qsTr("Start a node or heal the partition."))
             : root.session.phase === Session.Replay
                 ? qsTr("A recording contains only the keys that changed while it was being recorded.")
             : root.tree.incomplete ? qsTr("The search is incomplete.")
-            : root.tree.searches || root.tree.typed.length > 0 || root.offline || root.remote ? ""
+            : root.tree.searches || root.tree.typed.length > 0 || root.offline || root.remote
+                || root.tree.revision > 0 ? ""
             : qsTr("Click “New key…”, or run etcdctl put in a terminal.")
     }
 }

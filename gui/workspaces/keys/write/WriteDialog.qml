@@ -53,6 +53,7 @@ Dialog {
         open()
         imports ? file.forceActiveFocus() : copies && scope.keyText.length > 0 ? to.forceActiveFocus()
             : scopeForm.takeFocus()
+        to.selectAll()
     }
 
     width: Math.min(900 * Theme.u, parent.Window.width - 2 * Theme.gapLarge)
