@@ -7,7 +7,7 @@ FROM ${BASE} AS base
 ARG APT_MIRROR
 COPY packaging/use_apt_mirror.sh /usr/local/sbin/
 # A builder without BuildKit rejects --mount, so this one stops it before the downloads.
-RUN --mount=type=tmpfs,target=/tmp bash /usr/local/sbin/use_apt_mirror.sh "$APT_MIRROR"
+RUN --mount=type=tmpfs,target=/mnt bash /usr/local/sbin/use_apt_mirror.sh "$APT_MIRROR"
 
 FROM base AS tools
 ENV LANG=C.UTF-8 RAFTARIUM_BUILD_CONTAINER=1
