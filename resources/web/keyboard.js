@@ -34,7 +34,7 @@ function isLeftToBrowser(event, typing) {
  */
 function keyForNoVnc({ key, code, location }) {
     if (isMac && key === "Meta") return { key: "Control", code: code.replace("Meta", "Control"), location };
-    if (isMac && key === "Alt") return { key: "Meta", code, location: KeyboardEvent.DOM_KEY_LOCATION_LEFT };
+    if (isMac && key === "Alt") return { key: "Meta", code: "MetaLeft", location: KeyboardEvent.DOM_KEY_LOCATION_LEFT };
     return { key, code, location };
 }
 
