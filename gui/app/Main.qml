@@ -64,7 +64,11 @@ T.ApplicationWindow {
     minimumHeight: Math.min(600, Screen.desktopAvailableHeight)
     visible: true
     title: session.clusterName.length > 0 ? qsTr("%1 – Raftarium").arg(session.clusterName) : "Raftarium"
-    onClosing: event => event.accepted = exerciseDialogs.confirmQuit()
+    onClosing: event => {
+        event.accepted = exerciseDialogs.confirmQuit()
+        if (event.accepted && presenting)
+            (presenter.item as PresenterWindow).close()  // it would keep the app running
+    }
     color: window.mode.sheet ? Theme.color.stage : Theme.color.window
 
     Awake { on: window.presenting || window.mode.guided }
@@ -310,6 +314,8 @@ T.ApplicationWindow {
         active: window.presenting
         // qmllint disable unqualified
         sourceComponent: PresenterWindow {
+            // Qt 6.8 offers a key to a window and its transient child alike, and ignores it if both have a shortcut.
+            transientParent: null
             session: window.session
             mode: window.mode
             mirrored: page.pictures
