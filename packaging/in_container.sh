@@ -86,7 +86,7 @@ build_image() {
     say "Building the image needs Docker's buildx plugin. With Homebrew, run 'brew install docker-buildx' and follow its notes."
     return 1
   fi
-  say "Building the image with $engine. The first time takes about half an hour."
+  say "Building the image with $engine. The first time can take over half an hour."
   DOCKER_BUILDKIT=1 "$engine" build --file Containerfile --target "$1" --tag "$2" --label "raftarium.source=$3" \
     --build-arg "BASE=${base:-debian:12}" --build-arg "APT_MIRROR=$(setting RAFTARIUM_APT_MIRROR)" \
     --build-arg "RAFTARIUM_JOBS=$(setting RAFTARIUM_JOBS)" . >&2
