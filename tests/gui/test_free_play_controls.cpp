@@ -4,6 +4,7 @@
 // These tests use the cluster menu, the action bar and the transport bar in the real window, with the mouse alone.
 
 #include "cluster/control/spec/paths.h"
+#include "gui/workspaces/keys/history/key_history.h"
 #include "tests/gui/free_play.h"
 #include "tests/runner/test_class.h"
 
@@ -40,6 +41,21 @@ class TestFreePlayControls : public QObject {
     Q_OBJECT
 
 private slots:
+    void anOpenKeyShowsItsDeletion() {
+        MouseUser user;
+        QVERIFY(explore(user) && user.click("barWrite"));
+        AWAIT_CARD("Alice", "x = 1 | done");
+        // Leaving the workspace ends its watch, after which the app can read from a node that lags.
+        QVERIFY(user.click("Keys"));
+        auto* const history = user.control("keysWorkspace")->findChild<gui::KeyHistory*>();
+        history->setKey("x");
+        AWAIT(history->newest() == 2);
+        QVERIFY(user.click("WAL") && user.click("Keys"));
+        AWAIT(!history->loading());
+        user.session().actions()->act(control::DeleteKey{.key = "x"});
+        AWAIT(history->newest() == 0);
+    }
+
     void aPowerFailureLosesOnlyWhatWasNotSynced() {
         MouseUser user;
         QVERIFY(explore(user));
