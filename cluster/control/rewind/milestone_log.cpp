@@ -6,6 +6,7 @@
 #include "cluster/base/clock.h"
 #include "cluster/base/coding.h"
 #include "cluster/base/json_limits.h"
+#include "cluster/control/action/timer_actions.h"
 #include "cluster/telemetry/codec.h"
 #include "proto/raftarium/telemetry.pb.h"
 
