@@ -72,7 +72,7 @@ constexpr auto kFirstEdition = std::to_array<EarlierLesson>({
      "- fad9b6 fad9b6 80c63a?1d2485 ca3a2b?076277 c265ba?2f4e66 c265ba 129eb9?509122 129eb9?c2dd0e "
      "20ce47?fb4c0a"},
     {"replication", "", "", "replication",
-     "c76e49 e1e2f8 66d09a b217e6?bbe03d de6d6a 47f3c8?dc7199 3624f4 7fddb8?f9fc68 5102b9?792f58 36ad01?87008c"},
+     "c76e49 e1e2f8 66d09a b217e6?bbe03d de6d6a 47f3c8?dc7199 0f654a 7fddb8?f9fc68 5102b9?792f58 36ad01?87008c"},
     {"revisions", "", "", "revisions",
      "- dc83cf 9e4b73?0a1e4c 9663c3?9e862e 7fcb1f?d0e7b8 1c220c 9a7923 b6feb1?e63ee1 e2ac04?ab5367 "
      "e81761?635f8d"},

@@ -36,6 +36,7 @@ steps:
       zh_CN: "让得到确认的写入丢失：选出一个没有 x = 1 的领导者。你可以让节点超时，也可以点击消息来送达它。"
     hints:
       - {when: "logs_with('put x = 1') > 1", en: "A majority has x = 1 again, so it can’t be lost. Click “Reset this step”.", zh_CN: "多数派又有了 x = 1，它丢不了了。请点击“重置这一步”。"}
+      - {when: "role(n2) == 'candidate' or role(n3) == 'candidate'", en: "Deliver the messages that wait between n2 and n3.", zh_CN: "请送达停在 n2 和 n3 之间的消息。"}
       - {en: "Choose “Time out now” for n3. Which node would vote for it?", zh_CN: "对 n3 选择“立即超时”。哪个节点会投给它？"}
     solution: ["play lost-write"]
     mistakes:

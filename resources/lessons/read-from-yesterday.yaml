@@ -34,6 +34,7 @@ steps:
     hints:
       - {when: "role(n1) != 'leader'", en: "n1 has stepped down, so it no longer serves reads. Click “Reset this step”.", zh_CN: "n1 已经下台，不会再直接应答读请求。请点击“重置这一步”。"}
       - {when: "read_serializable(n1) or read_serializable(n2) or read_serializable(n3)", en: "A serializable read doesn’t count, because it is allowed to be stale.", zh_CN: "可串行化读不算，因为它本来就允许读到旧值。"}
+      - {when: "read_result(n2, 'x') == 'found' or read_result(n3, 'x') == 'found'", en: "That node has x = 1. To choose another, click it and choose “Send request”.", zh_CN: "这个节点有 x = 1。想换一个节点，请点击它，选择“发送请求”。"}
       - {en: "Click a node and choose “Send request”.", zh_CN: "点击一个节点，选择“发送请求”。"}
     solution: ["at n1 get x as missed"]
     mistakes:

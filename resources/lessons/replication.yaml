@@ -145,8 +145,8 @@ steps:
       - ["pause {a}", "pause {b}", "pause {c}", {refused: "at {leader} get x as never"}]
     wait: "((in_touch < majority or hanging >= majority) and (last(leader) > commit(leader) or (leader == '' and waiting > 0))) or (process(old) == 'running' and in_touch(old) < majority and last(old) > commit(old))"
     say:
-      en: "The write is stuck without a quorum. A client gives up on such a write after a few seconds, but it may still be committed later."
-      zh_CN: "凑不齐多数派，写入就卡住了。客户端几秒之后会放弃等待，但这次写入以后仍可能提交。"
+      en: "The write is stuck without a quorum. A client gives up on such a write after a few seconds, without knowing whether it will ever be committed."
+      zh_CN: "凑不齐多数派，写入就卡住了。客户端几秒之后会放弃等待，却无从知道这次写入最终会不会提交。"
     point: ["entry put"]
 review:
   - ask: {en: "Whose disks count toward the majority?", zh_CN: "哪些磁盘计入多数派？"}

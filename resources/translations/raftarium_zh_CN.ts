@@ -17812,8 +17812,8 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>截至条目 %1，日志一致</translation>
     </message>
     <message>
-        <source>No match at entry %1; try %2 or earlier</source>
-        <translation>条目 %1 不一致，请从 %2 或更早处重试</translation>
+        <source>No match at entry %1; may match up to %2</source>
+        <translation>条目 %1 不一致，最多到 %2 为止一致</translation>
     </message>
     <message>
         <source>Commit index %1</source>

@@ -31,9 +31,8 @@ Text {
     readonly property real minimumHeight: smallest.implicitHeight
 
     function escaped(text: string): string {
-        return text.replace(/&/g, "&amp;").replace(/</g, "&lt;").replace(/\u00a0/g, "&nbsp;")
+        return LineBreaks.keepFlagsWhole(text).replace(/&/g, "&amp;").replace(/</g, "&lt;").replace(/\u00a0/g, "&nbsp;")
             .replace(/\n(?=etcdctl |cluster )/g, "<br>")  // a command to type has its own line
-            .replace(/--[a-z-]+/g, flag => flag.replace(/-/g, "-\u2060"))  // a flag stays on one line
     }
     // U+2060 prevents a line break inside a Chinese term or at a hyphen.
     function unbreakable(term: string): string {

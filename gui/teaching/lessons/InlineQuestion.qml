@@ -30,7 +30,7 @@ Column {
             objectName: "lessonQuestion"
             anchors.verticalCenter: parent.verticalCenter
             width: countHands.x - Theme.gapLarge
-            text: root.lessons.question.text + (root.compact ? "  ✓ " + root.answer : "")
+            text: LineBreaks.keepFlagsWhole(root.lessons.question.text) + (root.compact ? "  ✓ " + root.answer : "")
             font.pixelSize: choices.asking ? root.captionSize : Theme.titleSize  // the answer needs the room later
             font.weight: Font.DemiBold
         }

@@ -118,7 +118,7 @@ Card {
 
             WrappedLabel {
                 objectName: "lessonQuestion"
-                text: root.question.text
+                text: LineBreaks.keepFlagsWhole(root.question.text)
                 font.pixelSize: Math.round(root.questionSizes[root.density])
                 font.weight: Font.DemiBold
             }

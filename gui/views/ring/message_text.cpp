@@ -35,7 +35,7 @@ QString messageFieldsText(const observe::Message& message) {
     else if (message.kind == Kind::appendAck && message.index != 0)
         fields.append(QCoreApplication::translate("StageCard", "Log matches up to entry %1").arg(index));
     else if (message.kind == Kind::appendReject)
-        fields.append(QCoreApplication::translate("StageCard", "No match at entry %1; try %2 or earlier")
+        fields.append(QCoreApplication::translate("StageCard", "No match at entry %1; may match up to %2")
                           .arg(index, QString::number(message.rejectHint)));
     if (message.kind == Kind::append || message.kind == Kind::heartbeat)
         fields.append(QCoreApplication::translate("StageCard", "Commit index %1").arg(message.commit));
