@@ -11551,6 +11551,10 @@
         <source>Freeze (SIGSTOP)</source>
         <translation>冻结（SIGSTOP）</translation>
     </message>
+    <message>
+        <source>Node %1</source>
+        <translation>节点 %1</translation>
+    </message>
 </context>
 <context>
     <name>NodePanel</name>

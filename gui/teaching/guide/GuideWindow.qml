@@ -17,7 +17,7 @@ T.Popup {
     property string page: pages[0]
     property var visited: []  // {page, top} of the places that Back returns to
     // Everything that the text's formats depend on.
-    readonly property string look: [Qt.uiLanguage, Theme.name, Theme.bodySize, text.width].join()
+    readonly property string look: `${Qt.uiLanguage} ${Theme.name} ${Theme.bodySize} ${text.width}`
 
     function show(wanted: string, top: real) {
         page = wanted

@@ -47,7 +47,7 @@ PopupMenu {
     }
 
     minWidth: 144 * Theme.u  // so that it fits beside its node
-    heading: node.length > 0 && line.length > 0 ? qsTr("%1 · %2").arg(node).arg(line) : node
+    heading: line.length > 0 ? qsTr("%1 · %2").arg(node).arg(line) : qsTr("Node %1").arg(node)
 
     MenuEntry {
         offered: root.follows && root.can(Actions.TimeOut)
