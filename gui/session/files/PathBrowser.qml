@@ -43,10 +43,18 @@ Column {
         PushButton { text: "↑"; isData: true; hint: qsTr("Parent folder"); onClicked: typed.text = paths.above }
         Field {
             id: typed
+            property string edited     // the text after the user's latest edit
+            property string suggested  // the text that the app has put here, until the user edits it
             width: parent.width - x
             placeholderText: root.all ? qsTr("file") : qsTr("file or folder")
             // An absolute path that is typed or pasted after the suggested folder replaces it.
-            onTextEdited: if (text.includes("//")) text = text.slice(text.lastIndexOf("//") + 1)
+            onTextEdited: {
+                if (suggested.endsWith("/") && text.startsWith(suggested + "/"))
+                    text = text.slice(suggested.length)
+                edited = text
+                suggested = ""
+            }
+            onTextChanged: if (text !== edited) suggested = text
             onAccepted: root.accepted()
             Keys.onDownPressed: if (list.count > 0) { list.currentIndex = 0; list.forceActiveFocus(Qt.TabFocusReason) }
         }
