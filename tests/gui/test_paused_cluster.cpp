@@ -351,13 +351,16 @@ private slots:
         AWAIT(clockOf(user).state().speed == 1);
     }
 
+    // The app's own sample write is waiting too. It is not announced, and does not hide the other request.
     void anotherProgramsWaitingRequestIsAnnounced() {
         MouseUser user;
-        QVERIFY(startFast(user));
+        QVERIFY(user.start({"--open", "samples"}));
+        AWAIT(!user.session().history().live().calls.empty() || user.session().view().revision > 1);
         QVERIFY(pause(user));
+        AWAIT(user.session().player()->atNs() >= clockOf(user).latest());
         const gui::TimeControl& time = *user.session().time();
         const auto other = otherProgramAt(user, workingLeader(user));
-        QVERIFY(time.waitingText().isEmpty());
+        AWAIT(time.waitingText().isEmpty());
         auto written = std::async(std::launch::async, [&other] { return other->put("other", "1").ok(); });
         AWAIT(!time.waitingText().isEmpty() && user.control(time.waitingText()) != nullptr);
         QVERIFY(user.click("pauseButton"));

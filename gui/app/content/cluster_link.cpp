@@ -53,7 +53,7 @@ public:
         m_client = client::EtcdClient::create(options);
     }
     // One request; false when there is nothing left to do.
-    bool goOn() {
+    bool goOn(Session& session) {
         static constexpr std::pair<const char*, const char*> kKeys[] = {
             {"greeting", "hello"}, {"course/room", "H-104"}, {"course/students", "40"}, {"greeting", "hello again"}};
         if (++m_tries > kFirstWriteTries) return false;
@@ -63,7 +63,9 @@ public:
             if (there->header.revision > 1) return false;  // somebody has written to it
             m_asked = true;
         }
+        session.setWritingSamples(true);
         if (m_client->put(kKeys[m_written].first, kKeys[m_written].second).ok()) ++m_written;
+        session.setWritingSamples(false);
         return m_written < std::size(kKeys);
     }
 
@@ -255,9 +257,7 @@ void ClusterLink::writeFirstKeys(const control::ClusterStatus& status) {
     const auto ending = [this] { return m_ending || m_userActed; };
     while (!m_wake.wait_for(lock, std::chrono::milliseconds(kFirstWritePauseMs), ending)) {
         lock.unlock();
-        m_session->setWritingSamples(true);
-        const bool more = writes.goOn();
-        m_session->setWritingSamples(false);
+        const bool more = writes.goOn(*m_session);
         lock.lock();
         if (!more) return;
     }

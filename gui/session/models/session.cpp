@@ -390,7 +390,7 @@ void Session::followLiveEdge(bool releasesText) {
     if (releasesText) m_feed.release(behind ? m_history->endNs() : completeNs + kHoldNs + 1, m_history->live());
     if (!behind) m_edgeNs = std::min(std::max(m_edgeNs, stampBefore(kEdgeLagNs)), nowNs);
     m_awaitsEvents = m_time.clock()->isPaused() && completeNs < nowNs;
-    m_time.refresh(*m_history, m_writingSamples || m_actions.busy() || m_load.running());
+    m_time.refresh(*m_history, m_actions.busy() || m_load.running(), m_writingSamples ? 1 : 0);
 }
 
 // True if what is shown may be another than before.

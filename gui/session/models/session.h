@@ -127,7 +127,7 @@ public:
     // Neither the session nor any of its parts signals to `follower` any more.
     void release(const QObject* follower);
 
-    // The app is writing its sample keys, which must not be reported as another program's requests. From any thread.
+    // The app is writing a sample key, which must not be reported as another program's request. From any thread.
     void setWritingSamples(bool on) { m_writingSamples = on; }
 
     // --- what there is to show ---

@@ -15,11 +15,11 @@
 namespace raftarium::gui {
 namespace {
 
-bool isOtherProgramWaiting(const observe::ClusterState& state, const clock::ClusterClock& clock) {
+bool isOtherProgramWaiting(const observe::ClusterState& state, const clock::ClusterClock& clock, int sampleWrites) {
     const auto isOtherWrite = [](const auto& call) {
         return observe::isFromOtherProgram(call.second) && call.second.answeredNs == 0;
     };
-    return clock.waitingReads() > 0 || std::ranges::any_of(state.calls, isOtherWrite);
+    return clock.waitingReads() > 0 || std::ranges::count_if(state.calls, isOtherWrite) > sampleWrites;
 }
 
 }  // namespace
@@ -64,7 +64,7 @@ void TimeControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
     emit changed();
 }
 
-void TimeControl::refresh(const observe::History& history, bool ownRequests) {
+void TimeControl::refresh(const observe::History& history, bool ownRequests, int sampleWrites) {
     if (!m_clock->isShared()) return;
     const clock::ClockState state = m_clock->state();
     // Another program has chosen a speed, which Auto must not undo.
@@ -72,7 +72,8 @@ void TimeControl::refresh(const observe::History& history, bool ownRequests) {
         m_requestedSpeed = state.speed;
         m_auto = false;
     }
-    const bool othersWait = !state.running && !ownRequests && isOtherProgramWaiting(history.live(), *m_clock);
+    const bool othersWait =
+        !state.running && !ownRequests && isOtherProgramWaiting(history.live(), *m_clock, sampleWrites);
     const Shown shown{state.running, othersWait, state.speed};
     m_player.setLiveSpeed(state.speed, state.running);
     if (std::exchange(m_shown, shown) != shown) emit changed();

@@ -46,7 +46,8 @@ public:
 
     void setCluster(std::shared_ptr<control::Cluster> cluster);  // null if there is none; the same after a rewind
     // `ownRequests` says that the app may be waiting for a request that no named client has sent.
-    void refresh(const observe::History& history, bool ownRequests);
+    // `sampleWrites` is the number of its sample writes in flight, which look like another program's.
+    void refresh(const observe::History& history, bool ownRequests, int sampleWrites);
     void followPlayhead(const observe::History& history, const observe::ClusterState& view, bool classroomPace);
 
     const clock::ClockPtr& clock() const { return m_clock; }
