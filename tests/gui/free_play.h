@@ -9,7 +9,7 @@
 
 #define AWAIT(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, gui::kWithinMs)
 #define AWAIT_CARD(name, text) \
-    QTRY_VERIFY2_WITH_TIMEOUT(user.card(name).contains(text), qPrintable(user.card(name)), gui::kWithinMs / 2)
+    QTRY_VERIFY2_WITH_TIMEOUT(user.card(name).contains(text), qPrintable(user.cards()), gui::kWithinMs / 2)
 #define AWAIT_CAPTION(text) \
     QTRY_VERIFY2_WITH_TIMEOUT(user.caption().contains(text), qPrintable(user.caption()), gui::kWithinMs / 2)
 #define VERIFY_LAYOUT(name)                             \

@@ -128,6 +128,12 @@ public:
         return {};
     }
 
+    QString cards() const {
+        QStringList all;
+        for (const auto& client : stage().scene().frame().clients) all << client.name + ": " + card(client.name);
+        return all.join("; ");
+    }
+
     gui::Card selectionCard() const {
         const auto& placed = stage().scene().selectionCard();
         return placed ? placed->layout.card() : gui::Card();

@@ -3,12 +3,15 @@
 
 // These tests use the cluster menu, the action bar and the transport bar in the real window, with the mouse alone.
 
+#include "cluster/control/requests/named_clients.h"
 #include "cluster/control/spec/paths.h"
 #include "gui/workspaces/keys/history/key_history.h"
 #include "tests/gui/free_play.h"
 #include "tests/runner/test_class.h"
 
+#include <QDeadlineTimer>
 #include <QTest>
+#include <QThread>
 
 using namespace raftarium;
 
@@ -108,6 +111,20 @@ private slots:
         QVERIFY(user.click("clearClients"));
         AWAIT(user.session().view().clients.empty());
         QVERIFY(user.gestures() <= kMaxGestures);
+    }
+
+    // No event is processed here, so the window has not heard from Alice's worker when the third write is sent.
+    void aClientIsFreeAsSoonAsItHasItsResponse() {
+        MouseUser user;
+        QVERIFY(explore(user));
+        const auto clients = user.session().actions()->namedClients();
+        QVERIFY(user.click("barWrite"));
+        AWAIT_CARD("Alice", "x = 1 | done");
+        user.session().clients()->send(gui::StageClients::Write);
+        const QDeadlineTimer deadline(gui::kWithinMs);
+        while (clients->statusOf("Alice").value().revision != 3 && !deadline.hasExpired()) QThread::msleep(1);
+        user.session().clients()->send(gui::StageClients::Write);
+        AWAIT_CARD("Alice", "x = 3 | done");
     }
 
     void aFollowerCatchesUp() {

@@ -69,13 +69,13 @@ StageClients::StageClients(Actions& actions, const Roster& roster, const Cluster
 }
 
 StageClients::~StageClients() {
-    for (auto& [client, stop] : m_inFlight) stop.request_stop();
+    for (auto& [client, request] : m_inFlight) request.stop.request_stop();
 }
 
 void StageClients::reset(const observe::History* history) {
     m_history = history;
     m_view = nullptr;
-    for (auto& [client, stop] : std::exchange(m_inFlight, {})) stop.request_stop();
+    for (auto& [client, request] : std::exchange(m_inFlight, {})) request.stop.request_stop();
     m_workers.waitForDone();  // they keep the cluster open
     m_key = QStringLiteral("x");
     m_value = QStringLiteral("1");
@@ -106,7 +106,7 @@ void StageClients::resume() {
             m_value = incremented(QString::fromStdString(operation.value));
         }
         if (!continuation) continue;
-        const std::stop_token stop = m_inFlight[client].get_token();
+        const std::stop_token stop = m_inFlight[client].stop.get_token();
         m_workers.start([this, client, continuation, stop, owner = m_actions.namedClients()] {
             continuation(stop);
             QMetaObject::invokeMethod(this, [this, client, stop] {
@@ -220,7 +220,7 @@ void StageClients::sendLock(const QString& node, bool withRival) {
         return m_actions.say(tr("There is no room for another client. Click a client to remove it."), {}, true);
     emit m_actions.started(true);
     m_roles[client] = Lock;
-    const std::stop_token stop = m_inFlight[client].get_token();
+    const std::stop_token stop = m_inFlight[client].stop.get_token();
     m_workers.start([this, client, node, withRival, stop, clients = m_actions.namedClients()] {
         bool needsRival = withRival;
         clients->lock(client.toStdString(), node.toStdString(), kStageRequestTimeoutMs, stop,
@@ -248,6 +248,7 @@ void StageClients::send(Kind kind, const QString& node) {
             sendLock(node.isEmpty() ? (isFirst ? follower() : leader()) : node, isFirst && node.isEmpty());
         });
     }
+    collectResponses();
     Request request{{}, node, kind, m_key, m_value};
     if (node.isEmpty()) request.node = kind == Watch ? follower() : leader();
     if (node.isEmpty() && kind == Read && m_lastRead &&
@@ -286,7 +287,7 @@ void StageClients::move(const QString& client, const QString& node) {
 }
 
 void StageClients::cancel(const QString& client) {
-    if (auto request = m_inFlight.extract(client)) request.mapped().request_stop();
+    if (auto request = m_inFlight.extract(client)) request.mapped().stop.request_stop();
 }
 
 void StageClients::remove(const QString& client) {
@@ -342,6 +343,22 @@ void StageClients::submit(const Request& request) {
     if (!request.node.isEmpty()) m_actions.whenAllowed(commandOf(request), false, [this, request] { start(request); });
 }
 
+// A client's card can show the response before its worker has returned. The next request must not wait for the worker,
+// or it would go to another client, and compare with an outdated revision.
+void StageClients::collectResponses() {
+    QStringList finished;
+    for (const auto& [client, request] : m_inFlight) {
+        const auto status = m_actions.namedClients()->statusOf(client.toStdString());
+        if (!status || status->sentNs == request.previousSentNs || status->phase == observe::ClientPhase::waiting)
+            continue;
+        if (status->verb != observe::ClientVerb::write && status->verb != observe::ClientVerb::read) continue;
+        if (request.writtenKey && status->phase == observe::ClientPhase::answered)
+            rememberWrite(*request.writtenKey, status->revision);
+        finished.append(client);
+    }
+    for (const QString& client : finished) cancel(client);
+}
+
 // The revision is 0 if the compare failed. The next write then succeeds only if the key has been deleted.
 void StageClients::rememberWrite(const QString& key, qint64 revision) {
     m_writtenAt[key] = revision;
@@ -354,17 +371,21 @@ void StageClients::rememberWrite(const QString& key, qint64 revision) {
 
 void StageClients::start(const Request& request) {
     emit m_actions.started(true);
+    collectResponses();
     cancel(request.client);
     m_roles[request.client] = roleOf(request.kind);
-    const std::stop_token stop = m_inFlight[request.client].get_token();
-    m_workers.start([this, request, stop, sent = build(request), clients = m_actions.namedClients()] {
-        const auto response = clients->send(sent, kStageRequestTimeoutMs, stop);
-        QMetaObject::invokeMethod(
-            this, [this, request, stop, answered = response.ok(), revision = response ? response->revision : 0] {
-                if (stop.stop_requested()) return;
-                m_inFlight.erase(request.client);
-                if (request.kind == Write && answered) rememberWrite(request.key, revision);
-            });
+    InFlight& inFlight = m_inFlight[request.client];
+    if (const auto previous = m_actions.namedClients()->statusOf(request.client.toStdString()))
+        inFlight.previousSentNs = previous->sentNs;
+    if (request.kind == Write) inFlight.writtenKey = request.key;
+    const std::stop_token stop = inFlight.stop.get_token();
+    m_workers.start([this, client = request.client, stop, sent = build(request), clients = m_actions.namedClients()] {
+        (void)clients->send(sent, kStageRequestTimeoutMs, stop);
+        QMetaObject::invokeMethod(this, [this, client, stop] {
+            if (stop.stop_requested()) return;
+            collectResponses();
+            m_inFlight.erase(client);
+        });
     });
     m_actions.say({}, commandOf(request), false);
     if (m_actions.both() && !m_mirror) {

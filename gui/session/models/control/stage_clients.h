@@ -72,6 +72,11 @@ private:
         QString key, value;
         qint64 fromRevision = 0;
     };
+    struct InFlight {
+        std::stop_source stop;
+        observe::TimeNs previousSentNs = 0;  // of the client's request before this one
+        std::optional<QString> writtenKey;
+    };
     const observe::ClusterState& targetState() const;  // the one that an action would apply to
     std::vector<Roster::Node> targetMembers() const;
     std::optional<Request> nextRequestOf(const QString& client) const;
@@ -82,6 +87,7 @@ private:
     void submit(const Request& request);
     void start(const Request& request);
     void sendLock(const QString& node, bool withRival);
+    void collectResponses();
     void rememberWrite(const QString& key, qint64 revision);
     void cancel(const QString& client);
 
@@ -92,7 +98,7 @@ private:
     const observe::ClusterState* m_view = nullptr;
     QString m_key, m_value;
     std::optional<Request> m_lastRead;
-    std::map<QString, std::stop_source> m_inFlight;   // by client
+    std::map<QString, InFlight> m_inFlight;           // by client
     std::map<QString, Kind> m_roles;                  // by client, from its first request until it is removed
     std::map<QString, qint64> m_writtenAt;            // the revision of our latest write to each key
     std::shared_ptr<control::NamedClients> m_mirror;  // of the fork that gets the same actions
