@@ -6,6 +6,7 @@
 #include <chrono>
 #include <csignal>
 #include <cstdio>
+#include <sched.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/wait.h>
@@ -36,6 +37,9 @@ int main(int argc, char** argv) {
     }
     // Processes that outlive their parents, such as a cluster's supervisor, become our children and are counted too.
     ::prctl(PR_SET_CHILD_SUBREAPER, 1);
+    // A thread that wakes up then waits for its turn. With several tests on each core, fewer switches save CPU time.
+    const sched_param priority{};
+    if (::sched_getscheduler(0) == SCHED_OTHER) ::sched_setscheduler(0, SCHED_BATCH, &priority);
     const auto started = std::chrono::steady_clock::now();
     const pid_t test = ::fork();
     if (test == 0) ::execvp(argv[3], argv + 3);
