@@ -35,7 +35,7 @@ constexpr const char* kUsage =
   --language CODE   check only this language
 )";
 
-// Rendering takes most of the time of a frame, and only screenshots need it.
+// Only the stops need frames.
 class FrameBlocker : public QObject {
 public:
     bool eventFilter(QObject*, QEvent* event) override {
@@ -173,7 +173,9 @@ int main(int argc, char** argv) {
     if (options->theme.isEmpty()) options->theme = "projector";  // it has the larger text
     gui::Language language;
     gui::Application application(*options, language);
-    if (application.window() == nullptr || !QTest::qWaitForWindowExposed(application.window(), 60'000)) return 1;
+    if (application.window() == nullptr) return 1;
+    if (screenshots.folder.isEmpty()) test::skipPainting(*application.window());
+    if (!QTest::qWaitForWindowExposed(application.window(), 60'000)) return 1;
     LessonChecker checker(*application.window(), language, screenshots, *options);
     bool passed = true;
     for (const QString& lesson : lessons) passed &= checker.run(lesson, options->lessonStep);

@@ -10,7 +10,6 @@
 #include "gui/views/ring/stage_item.h"
 
 #include <QJSValue>
-#include <QPointer>
 #include <QQuickWindow>
 #include <QTimer>
 
@@ -188,15 +187,10 @@ private:
     int m_order = 0;
 };
 
-// Clears the flag that makes an item paint, and lists the items that had it.
-void suspendPainting(QQuickItem& item, std::vector<QPointer<QQuickItem>>& suspended) {
-    if (!item.isVisible()) return;
-    if (item.flags().testFlag(QQuickItem::ItemHasContents)) {
-        item.setFlag(QQuickItem::ItemHasContents, false);
-        suspended.emplace_back(&item);
-    }
+void forbidPainting(QQuickItem& item) {
+    if (item.flags().testFlag(QQuickItem::ItemHasContents)) item.setFlag(QQuickItem::ItemHasContents, false);
     const QList<QQuickItem*> children = item.childItems();
-    for (QQuickItem* child : children) suspendPainting(*child, suspended);
+    for (QQuickItem* child : children) forbidPainting(*child);
 }
 
 // A view reports the position of its button from a zero timer after each frame. This fires those timers alone,
@@ -216,22 +210,22 @@ void publishViews(QQuickItem& item) {
 
 }  // namespace window_contents
 
+// The signal comes after a frame's layout, which may create items, and before its painting.
+void skipPainting(QQuickWindow& window) {
+    if (!qEnvironmentVariableIsEmpty("RAFTARIUM_SCREENSHOTS")) return;
+    QObject::connect(&window, &QQuickWindow::afterAnimating, &window,
+                     [&window] { window_contents::forbidPainting(*window.contentItem()); });
+}
+
 // Only a real frame lays out everything: QQuickItem::ensurePolished() has no effect on a SplitView.
 void finishLayout(QQuickWindow& window) {
     constexpr int kFrames = 2;  // a layout may queue changes for the next one
-    std::vector<QPointer<QQuickItem>> suspended;
-    window_contents::suspendPainting(*window.contentItem(), suspended);
     for (int frame = 0; frame < kFrames; ++frame) {
         QCoreApplication::sendPostedEvents();
         QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
         window_contents::publishViews(*window.contentItem());
         QEvent request(QEvent::UpdateRequest);
         static_cast<QObject&>(window).event(&request);  // bypasses any filter that blocks frames
-    }
-    for (const QPointer<QQuickItem>& item : suspended) {
-        if (!item) continue;
-        item->setFlag(QQuickItem::ItemHasContents);
-        item->update();
     }
 }
 
