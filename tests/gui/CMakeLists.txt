@@ -139,7 +139,9 @@ if(Qt6_VERSION VERSION_LESS 6.5)
     set(of TARGET_PROPERTY:raftarium_gui_${area})
     raftarium_test(qml_${area} COMMAND ${lint} "--resource;$<JOIN:$<${of},_qt_generated_qrc_files>,;--resource;>"
       "$<${of},QT_QML_LINT_FILES>")
-    set_tests_properties(qml_${area} PROPERTIES LABELS gui PROCESSORS 2)
+    # qmllint 6.4 can read uninitialized memory when a function calls a method of a typed parameter. Filling the heap makes it crash
+    # on such a file every time, instead of now and then.
+    set_tests_properties(qml_${area} PROPERTIES LABELS gui PROCESSORS 2 ENVIRONMENT "MALLOC_PERTURB_=165;GLIBC_TUNABLES=glibc.malloc.tcache_count=0")
   endforeach()
   raftarium_test(qml_check_fails COMMAND ${lint} ${CMAKE_CURRENT_SOURCE_DIR}/bad/Unqualified.qml)
   set_tests_properties(qml_check_fails PROPERTIES LABELS gui PASS_REGULAR_EXPRESSION "Unqualified access")

@@ -13,8 +13,8 @@ PopupMenu {
     property string condition
     readonly property string shortCondition: condition.length > 44 ? condition.slice(0, 43) + "…" : condition
 
-    function openFor(tree: RecordTree) {
-        condition = tree.filterCondition()
+    function openFor(fieldCondition: string) {
+        condition = fieldCondition
         popup()
     }
 

@@ -103,7 +103,7 @@ FocusScope {
         onLeftPressed: root.tree.collapse()
         onRightPressed: root.tree.expand()
         onCopyRequested: Clip.copy(root.tree.text(RecordTree.FieldValue))
-        Keys.onMenuPressed: menu.openFor(root.tree)
+        Keys.onMenuPressed: menu.openFor(root.tree.filterCondition())
 
         Column {
             id: rows
@@ -126,7 +126,7 @@ FocusScope {
                     }
                     onMenuRequested: {
                         clicked()
-                        menu.openFor(root.tree)
+                        menu.openFor(root.tree.filterCondition())
                     }
                     onToggled: root.tree.toggle(row.node)
                     onClicked: {
