@@ -56,6 +56,16 @@ private slots:
         QVERIFY(store.setProperty("active", true) && store.setProperty("needsWal", true));
         QTRY_VERIFY_WITH_TIMEOUT(source.hasRecovered() && !store.task()->running(), kWaitMs);
 
+        // A running read is replaced only if it began before a write.
+        store.refresh();
+        const QSignalSpy restarts(store.task(), &ProgressTask::stateChanged);
+        store.catchUp();
+        QVERIFY(restarts.isEmpty());
+        QVERIFY(store.setProperty("newestRevision", store.property("newestRevision").toDouble() + 1));
+        store.catchUp();
+        QCOMPARE(restarts.size(), 1);
+        QTRY_VERIFY_WITH_TIMEOUT(!store.task()->running(), kWaitMs);
+
         StoreOverview overview;
         overview.setStore(&store);
         QTRY_COMPARE_WITH_TIMEOUT(overview.bar().newest, 116.0, kWaitMs);

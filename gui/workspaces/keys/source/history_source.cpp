@@ -64,6 +64,10 @@ void HistorySource::setWantedRevision(double revision) {
     if (std::exchange(m_wantedRevision, revision) != revision) emit queryChanged();
 }
 
+void HistorySource::catchUp() {
+    if (!m_task.running() || m_loadedAt.first != m_newestRevision) refresh();
+}
+
 bool HistorySource::hasWal() const {
     return m_source && (m_source->offline() ? !m_source->session()->offline()->walFolder().isEmpty()
                                             : m_source->live() && !m_source->remote());

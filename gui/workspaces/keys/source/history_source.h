@@ -53,6 +53,8 @@ public:
     void setWantedRevision(double revision);
 
     Q_INVOKABLE void refresh() { load(true); }
+    // This is like refresh(), but keeps a running read that began after the newest write.
+    Q_INVOKABLE void catchUp();
     // Returns the size and the writes as text.
     Q_INVOKABLE QStringList usageOf(const QByteArray& key, bool branch) const;
 

@@ -51,8 +51,8 @@ Column {
     }
     // A history that was read earlier does not know the latest deletions.
     function refreshHistory() {
-        if (needsHistory && !source.offline && !source.remote && !store.task.running)
-            store.refresh()
+        if (needsHistory && !source.offline && !source.remote)
+            store.catchUp()
     }
 
     spacing: Theme.gap
