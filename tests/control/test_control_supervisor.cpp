@@ -28,6 +28,7 @@
 #include <fstream>
 #include <mutex>
 #include <sys/socket.h>
+#include <sys/wait.h>
 #include <thread>
 
 using namespace raftarium;
@@ -154,6 +155,20 @@ private slots:
             process->closeWriteChannel();
             QVERIFY(process->waitForFinished(kWithinMs));
         }
+    }
+
+    // The child stands for a node of another cluster, between its fork and its exec.
+    void aForkedProcessDoesNotKeepTheLock() {
+        std::optional lock = ClusterLock::acquire(m_spec.directory);
+        QVERIFY(lock->ok());
+        const pid_t child = ::fork();
+        while (child == 0) ::pause();
+        QVERIFY(child > 0);
+        lock.reset();
+        const base::Status destroyed = destroyCluster("demo");
+        ::kill(child, SIGKILL);
+        ::waitpid(child, nullptr, 0);
+        QVERIFY2(destroyed.ok(), destroyed.ok() ? "" : destroyed.error().text.c_str());
     }
 
     void aSupervisorOfAnotherVersionIsNamed() {

@@ -43,6 +43,13 @@ base::Result<ClusterLock> ClusterLock::acquire(const std::string& clusterDirecto
     return ClusterLock(std::move(file), path);
 }
 
+// Closing the file is not enough: a node that another cluster is starting shares the lock from its fork to its exec.
+ClusterLock::~ClusterLock() {
+    struct flock lock = wholeFile();
+    lock.l_type = F_UNLCK;
+    if (m_file) ::fcntl(m_file.get(), F_OFD_SETLK, &lock);
+}
+
 LockHolder ClusterLock::holder(const std::string& clusterDirectory) {
     const Fd file(::open(lockFile(clusterDirectory).c_str(), O_RDWR | O_CLOEXEC));
     if (!file) return {};

@@ -27,6 +27,10 @@ public:
     // Looks without touching the lock.
     static LockHolder holder(const std::string& clusterDirectory);
 
+    ClusterLock(ClusterLock&&) = default;
+    ClusterLock& operator=(ClusterLock&&) = default;
+    ~ClusterLock();
+
     base::Status publish(const std::string& socket);
 
 private:

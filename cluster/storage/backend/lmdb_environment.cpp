@@ -197,7 +197,9 @@ base::Status LmdbEnvironment::openDatabases(bool readOnly) {
 LmdbEnvironment::~LmdbEnvironment() {
     for (MDB_txn* transaction : m_idle) mdb_txn_abort(transaction);
     if (m_environment) mdb_env_close(m_environment);
-    if (m_descriptor >= 0) ::close(m_descriptor);
+    if (m_descriptor < 0) return;
+    ::flock(m_descriptor, LOCK_UN);  // a child that another thread has just forked would keep the lock until its exec
+    ::close(m_descriptor);
 }
 
 base::Status LmdbEnvironment::applyBucket(MDB_txn* transaction, mvcc::Bucket bucket, const WriteBuffer& buffer) {

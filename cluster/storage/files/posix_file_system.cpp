@@ -32,7 +32,11 @@ public:
     PosixFile(int descriptor, std::string path) : m_descriptor(descriptor), m_path(std::move(path)) {}
     PosixFile(const PosixFile&) = delete;
     PosixFile& operator=(const PosixFile&) = delete;
-    ~PosixFile() override { ::close(m_descriptor); }
+    // A child that another thread has just forked would otherwise keep the lock until its exec.
+    ~PosixFile() override {
+        if (m_locked) (void)setLock(F_UNLCK, LOCK_UN);
+        ::close(m_descriptor);
+    }
 
     base::Status writeAt(std::uint64_t offset, std::string_view data) override {
         while (!data.empty()) {
@@ -97,11 +101,10 @@ public:
 
     // The same kind of lock as etcd's, so that each program respects the other's.
     base::Status tryLock() override {
-        struct flock whole {};
-        whole.l_type = F_WRLCK;
-        whole.l_whence = SEEK_SET;
-        if (::fcntl(m_descriptor, F_OFD_SETLK, &whole) == 0) return {};
-        if (errno == EINVAL && ::flock(m_descriptor, LOCK_EX | LOCK_NB) == 0) return {};
+        if (setLock(F_WRLCK, LOCK_EX | LOCK_NB)) {
+            m_locked = true;
+            return {};
+        }
         if (errno != EWOULDBLOCK && errno != EACCES) return failed("lock");
         return base::Error{base::Errc::unavailable,
                            m_path + " is locked by another process; is this member already running?"};
@@ -112,8 +115,17 @@ public:
 private:
     base::Error failed(const char* what) const { return systemError(what, m_path, errno); }
 
+    bool setLock(short type, int flockOperation) const {
+        struct flock whole {};
+        whole.l_type = type;
+        whole.l_whence = SEEK_SET;
+        return ::fcntl(m_descriptor, F_OFD_SETLK, &whole) == 0 ||
+               (errno == EINVAL && ::flock(m_descriptor, flockOperation) == 0);
+    }
+
     int m_descriptor;
     std::string m_path;
+    bool m_locked = false;
 };
 
 class PosixFileSystem final : public base::FileSystem {
