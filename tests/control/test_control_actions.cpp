@@ -99,7 +99,7 @@ std::vector<Action> randomActions() {
     std::vector<Action> out;
     for (unsigned round = 0; round < kRounds; ++round) {
         unsigned kind = 0;
-        for (Action& action : actionPrototypes()) {
+        for (Action action : actionPrototypes()) {
             Randomizer randomizer(round * 1000 + kind++);
             std::visit([&](auto& one) { describe(one, randomizer); }, action);
             out.push_back(action);

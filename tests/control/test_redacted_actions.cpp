@@ -49,7 +49,7 @@ private slots:
     void everyFieldIsRemovedOrHarmless() {
         QFETCH(int, padding);
         int removedCount = 0;
-        for (control::Action& action : control::actionPrototypes()) {
+        for (control::Action action : control::actionPrototypes()) {
             TextFieldFiller filler;
             filler.padding = static_cast<std::size_t>(padding);
             std::visit([&](auto& one) { describe(one, filler); }, action);

@@ -245,7 +245,7 @@ base::Result<Action> actionFromJson(const json& object) {
     }
     const std::string kind = name->get<std::string>();
     std::vector<std::string> known;
-    for (Action& action : actionPrototypes()) {
+    for (Action action : actionPrototypes()) {
         const char* const each = kindOf(action);
         if (kind == each) {
             Reader reader{object, kind, {}};

@@ -310,13 +310,23 @@ std::string usageOf(Action& action) {
     return walk(action, usage).text;
 }
 
+// Returns the verb of each prototype, in the same order.
+const Words& prototypeVerbs() {
+    static const Words verbs = [] {
+        Words all;
+        for (Action action : actionPrototypes()) {
+            VerbOf each;
+            all.push_back(walk(action, each).verb);
+        }
+        return all;
+    }();
+    return verbs;
+}
+
 base::Error unknownVerb(const std::string& word) {
     Words verbs;
-    for (Action& action : actionPrototypes()) {
-        VerbOf each;
-        walk(action, each);
-        if (std::find(verbs.begin(), verbs.end(), each.verb) == verbs.end()) verbs.push_back(each.verb);
-    }
+    for (const std::string& verb : prototypeVerbs())
+        if (std::find(verbs.begin(), verbs.end(), verb) == verbs.end()) verbs.push_back(verb);
     return refuse({RAFTARIUM_TEXT("Control", "unknown action \"{0}\"; valid actions are {1}"),
                    {word.substr(0, 60), absl::StrJoin(verbs, ", ")}});
 }
@@ -338,12 +348,14 @@ std::optional<Action> read(Action action, ActionReader& reader, std::optional<Te
 
 base::Result<Action> readWords(const Words& words, std::size_t flagsEnd) {
     if (words.empty()) return refuse({RAFTARIUM_TEXT("Control", "an action starts with a verb, such as kill n2"), {}});
-    base::Error error = unknownVerb(words.front());
+    const Words& verbs = prototypeVerbs();
+    if (std::ranges::count(verbs, words.front()) == 0) return unknownVerb(words.front());
+    base::Error error;
     bool understood = false;  // the error is of the kind that was meant
     Words keywords;           // of the kinds that were not meant
-    for (Action& prototype : actionPrototypes()) {
-        VerbOf each;
-        if (walk(prototype, each).verb != words.front()) continue;
+    for (std::size_t i = 0; i < verbs.size(); ++i) {
+        if (verbs[i] != words.front()) continue;
+        Action prototype = actionPrototypes()[i];
         ActionReader reader;
         reader.words.assign(words.begin() + 1, words.end());
         reader.flagsEnd = flagsEnd - 1;

@@ -35,12 +35,15 @@ std::string shortest(double value) {
 
 }  // namespace
 
-std::vector<Action> actionPrototypes() {
-    std::vector<Action> all = oneOfEach(std::make_index_sequence<std::variant_size_v<ActionVariant>>());
-    const auto deliver = std::find_if(all.begin(), all.end(),
-                                      [](const Action& action) { return std::holds_alternative<ResolveHeld>(action); });
-    all.insert(deliver + 1, {ResolveHeld{{}, HeldAction::drop}, ResolveHeld{{}, HeldAction::duplicate}});
-    return all;
+const std::vector<Action>& actionPrototypes() {
+    static const std::vector<Action> prototypes = [] {
+        std::vector<Action> all = oneOfEach(std::make_index_sequence<std::variant_size_v<ActionVariant>>());
+        const auto deliver =
+            std::ranges::find_if(all, [](const Action& action) { return std::holds_alternative<ResolveHeld>(action); });
+        all.insert(deliver + 1, {ResolveHeld{{}, HeldAction::drop}, ResolveHeld{{}, HeldAction::duplicate}});
+        return all;
+    }();
+    return prototypes;
 }
 
 std::string actionNode(const Action& action) {

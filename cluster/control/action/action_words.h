@@ -434,7 +434,7 @@ void describe(KeepVersions& a, V& v) {
 }
 
 // A default-made action of each kind; ResolveHeld once for each of its verbs.
-std::vector<Action> actionPrototypes();
+const std::vector<Action>& actionPrototypes();
 
 // The node that the action is about; empty if it is none or several.
 std::string actionNode(const Action& action);
