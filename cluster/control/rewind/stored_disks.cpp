@@ -51,7 +51,12 @@ std::optional<std::string> readSegment(const fs::path& path) {
     return bytes;
 }
 
-std::size_t sizeWithoutZeros(std::string_view bytes) { return bytes.find_last_not_of('\0') + 1; }
+// Most of a segment is zeros, so whole pages are skipped first.
+std::size_t sizeWithoutZeros(std::string_view bytes) {
+    const std::string emptyPage(kPageBytes, '\0');
+    while (bytes.ends_with(emptyPage)) bytes.remove_suffix(kPageBytes);
+    return bytes.find_last_not_of('\0') + 1;
+}
 
 // A file system that has no holes keeps the space.
 void punchTrailingZeros(const fs::path& path) {
