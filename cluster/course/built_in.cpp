@@ -83,7 +83,7 @@ std::vector<Item> builtInItems() {
 
 const Course& builtInCourse() {
     static const Course course = [] {
-        const auto outline = builtInOutline();  // test_course fails if the file is invalid
+        const auto& outline = builtInOutline();  // test_course fails if the file is invalid
         return assembleCourse(outline ? *outline : Course(), builtInItems());
     }();
     return course;

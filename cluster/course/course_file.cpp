@@ -94,6 +94,9 @@ base::Result<Course> parseOutline(const std::string& text, const std::string& fi
     return outline;
 }
 
-base::Result<Course> builtInOutline() { return parseOutline(embeddedFiles().front().text, "course.yaml"); }
+const base::Result<Course>& builtInOutline() {
+    static const base::Result<Course> outline = parseOutline(embeddedFiles().front().text, "course.yaml");
+    return outline;
+}
 
 }  // namespace raftarium::course

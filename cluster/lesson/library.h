@@ -21,6 +21,8 @@ base::Result<std::vector<Lesson>> allLessons();
 // Returns the name of the lesson that follows a built-in one in the course, or an empty string if none does. Unlike
 // allLessons(), it parses no file.
 std::string nameOfLessonAfter(const std::string& name);
+// Returns the number of the part whose last lesson this is, or 0. It parses no file either.
+int partEndedBy(const std::string& name);
 // `wanted` is a name, a position in the course, or a path (with a '/' or ending in .yaml). Errc::notFound lists the
 // known names.
 base::Result<Lesson> findLesson(const std::string& wanted);

@@ -42,7 +42,7 @@ class TestCourse : public QObject {
     Q_OBJECT
 private slots:
     void fileAgreesWithTheContent() {
-        const auto outline = course::builtInOutline();
+        const auto& outline = course::builtInOutline();
         QVERIFY2(outline.ok(), outline.ok() ? "" : outline.error().text.c_str());
         std::string problems;
         for (const std::string& problem : course::findMismatches(*outline, course::builtInItems()))

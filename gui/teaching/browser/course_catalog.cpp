@@ -30,12 +30,6 @@ QString courseText(const base::LocalizedText& text, const QString& language) {
 
 }  // namespace
 
-const course::Item* findCourseItem(const QString& key) {
-    const std::vector<course::Item>& items = course::builtInCourse().items;
-    const auto found = std::ranges::find(items, key.toStdString(), &course::Item::id);
-    return found == items.end() ? nullptr : &*found;
-}
-
 QVariantList CourseCatalog::chapters() const {
     QVariantList rows;
     for (const course::Chapter& chapter : course::builtInCourse().chapters) {

@@ -16,8 +16,6 @@ struct Item;
 
 namespace raftarium::gui {
 
-const course::Item* findCourseItem(const QString& key);  // null if there is no such item
-
 class CourseCatalog : public QObject {
     Q_OBJECT
     QML_ELEMENT

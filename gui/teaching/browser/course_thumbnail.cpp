@@ -3,12 +3,12 @@
 
 #include "gui/teaching/browser/course_thumbnail.h"
 
-#include "cluster/course/course.h"
+#include "cluster/course/built_in.h"
+#include "cluster/course/course_file.h"
 #include "gui/kit/glyphs/entry_cell.h"
 #include "gui/kit/glyphs/log_marks.h"
 #include "gui/kit/glyphs/node_disc.h"
 #include "gui/kit/theme/theme.h"
-#include "gui/teaching/browser/course_catalog.h"
 #include "gui/teaching/browser/thumbnail_icons.h"
 
 #include <QLineF>
@@ -119,6 +119,18 @@ struct MarkPainter {
     }
 };
 
+const course::Item* findIn(const course::Course& source, const std::string& id) {
+    const auto found = std::ranges::find(source.items, id, &course::Item::id);
+    return found == source.items.end() ? nullptr : &*found;
+}
+
+// The outline is tried first, because the whole course would delay the welcome screen by parsing every lesson.
+const course::Item* findItem(const std::string& id) {
+    const auto& outline = course::builtInOutline();
+    const course::Item* listed = outline ? findIn(*outline, id) : nullptr;
+    return listed != nullptr ? listed : findIn(course::builtInCourse(), id);
+}
+
 }  // namespace
 
 CourseThumbnail::CourseThumbnail(QQuickItem* parent) : ShapeItem(parent) {
@@ -127,7 +139,7 @@ CourseThumbnail::CourseThumbnail(QQuickItem* parent) : ShapeItem(parent) {
 }
 
 void CourseThumbnail::draw(ShapeList& shapes) {
-    const course::Item* item = findCourseItem(m_key);
+    const course::Item* item = findItem(m_key.toStdString());
     if (!item) return;
     const qreal scale = std::min(width() / course::kThumbnailWidth, height() / course::kThumbnailHeight);
     const QPointF margins(width() - scale * course::kThumbnailWidth, height() - scale * course::kThumbnailHeight);

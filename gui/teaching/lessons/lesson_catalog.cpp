@@ -64,13 +64,10 @@ LessonRow LessonCatalog::lessonAfter(const QString& name) const {
 }
 
 QString LessonCatalog::puzzleAfter(const QString& name) const {
-    const auto partOf = [](const std::string& wanted) {
-        const auto found = wanted.empty() ? base::Result<lesson::Lesson>(lesson::Lesson()) : lesson::findLesson(wanted);
-        return found ? found->part : 0;
-    };
-    const int part = partOf(name.toStdString());
-    const auto outline = course::builtInOutline();
-    if (part == 0 || !outline || partOf(lesson::nameOfLessonAfter(name.toStdString())) == part) return {};
+    const int part = lesson::partEndedBy(name.toStdString());
+    if (part == 0) return {};
+    const auto& outline = course::builtInOutline();
+    if (!outline) return {};
     for (const course::Item& item : outline->items)
         if (item.kind == course::ItemKind::puzzle && item.part == part) return QString::fromStdString(item.name);
     return {};

@@ -64,8 +64,14 @@ bool ExerciseRunner::unsaved() const {
     return m_task.points() > m_savedPoints && (state() == Working || m_task.points() > 0);
 }
 
+// The list is filled on first use, because that parses every exercise.
+Rows* ExerciseRunner::builtIn() {
+    if (m_builtIn.rowCount() == 0) m_builtIn.show(builtInExerciseChoices());
+    return &m_builtIn;
+}
+
 void ExerciseRunner::retranslate() {
-    m_builtIn.show(builtInExerciseChoices());
+    if (m_builtIn.rowCount() > 0) m_builtIn.show(builtInExerciseChoices());
     m_task.retranslate();
     m_puzzle.retranslate();
 }

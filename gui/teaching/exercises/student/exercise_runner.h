@@ -75,7 +75,7 @@ public:
     bool needsName() const { return m_pending.has_value(); }
     const QString& student() const { return m_profile.name(); }
     const QStringList& completed() const { return m_profile.completed(); }
-    Rows* builtIn() { return &m_builtIn; }
+    Rows* builtIn();
     ExerciseTask* task() { return &m_task; }
     FileSaver* submission() { return &m_submission; }
     PuzzlePlayer* puzzle() { return &m_puzzle; }
