@@ -1,1 +1,1 @@
-raftarium_layer(classroom DEPS raftarium_observe PRIVATE_DEPS raftarium_page raftarium_rpc)
+raftarium_layer(classroom PRECOMPILED messages DEPS raftarium_observe PRIVATE_DEPS raftarium_page raftarium_rpc)

@@ -1,1 +1,1 @@
-raftarium_layer(vnc DEPS raftarium_control PRIVATE_DEPS raftarium_rpc)
+raftarium_layer(vnc PRECOMPILED messages DEPS raftarium_control PRIVATE_DEPS raftarium_rpc)

@@ -38,6 +38,8 @@ if(CCACHE AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
     # Do not run the preprocessor before each compilation.
     CCACHE_DEPEND=1
+    # Huge pages and a larger cache of free blocks save the compiler about a tenth of its time.
+    GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.top_pad=16777216:glibc.malloc.tcache_count=2000
     # Precompiled headers need these.
     CCACHE_SLOPPINESS=pch_defines,time_macros
     # CI reuses results that were compiled without -Werror. ccache repeats their warnings, and .ci/run fails on those.
