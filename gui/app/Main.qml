@@ -115,12 +115,12 @@ T.ApplicationWindow {
         controlsShown: panes.controlsShown
         inspectorShown: panes.inspectorShown
         inspecting: panes.inspecting
-        onMenuAsked: beside => menu.popup(beside, 0, beside.height)
-        onSheetAsked: sheet.open()
-        onSaveAsked: exportDialog.ask(ExportDialog.Recording)
+        onMenuAsked: beside => menu.load().popup(beside, 0, beside.height)
+        onSheetAsked: sheet.load().open()
+        onSaveAsked: exportDialog.load().ask(ExportDialog.Recording)
         onControlsAsked: panes.toggleControls()
         onInspectorAsked: panes.toggleInspector()
-        onClusterMenuRequested: beside => clusterMenu.popup(beside, 0, beside.height)
+        onClusterMenuRequested: beside => clusterMenu.load().popup(beside, 0, beside.height)
     }
 
     Loader {
@@ -177,7 +177,7 @@ T.ApplicationWindow {
         headerHeight: header.height + copyBanner.height
         sidebarWidth: sidebar.visible ? sidebar.reservedWidth : 0
         low: window.low
-        bare: window.bare || exportDialog.working
+        bare: window.bare || ((exportDialog.item as ExportDialog)?.working ?? false)
         preparing: window.preparing
         presenting: window.presenting
         guided: workspaces.locked
@@ -207,53 +207,69 @@ T.ApplicationWindow {
         onOpenRequested: openHost.show(OpenDialog.File)
     }
 
-    MainMenu {
+    // qmllint disable unqualified
+    LazyLoader {
         id: menu
-        session: window.session
-        panes: panes
-        workspaces: workspaces
-        pictures: page.pictures
-        exercises: window.exercises
-        inspecting: openHost.rights.guest || window.session.phase === Session.Offline
-        onOpenRequested: dialogPage => openHost.show(dialogPage)
-        onSheetAsked: sheet.open()
-        onLessonsAsked: lists.openLessons()
-        onPuzzlesRequested: lists.openPuzzles()
-        onLaboratoryAsked: lists.openSchedules()
-        onGuidanceAsked: what => guidance.show(what)
-        onExportAsked: kind => exportDialog.ask(kind)
-        onAboutRequested: about.open()
-        onExerciseRequested: name => window.openExercise(name)
-        onExerciseFileRequested: window.openExerciseFile()
-        onSubmissionsRequested: window.openSubmissions()
+        sourceComponent: MainMenu {
+            session: window.session
+            panes: page.panes  // in this component, the ids would name the menu's own properties
+            workspaces: guidance.workspaces
+            pictures: page.pictures
+            exercises: window.exercises
+            inspecting: openHost.rights.guest || window.session.phase === Session.Offline
+            onOpenRequested: dialogPage => openHost.show(dialogPage)
+            onSheetAsked: sheet.load().open()
+            onLessonsAsked: lists.openLessons()
+            onPuzzlesRequested: lists.openPuzzles()
+            onLaboratoryAsked: lists.openSchedules()
+            onGuidanceAsked: what => guidance.show(what)
+            onExportAsked: kind => exportDialog.load().ask(kind)
+            onAboutRequested: about.load().open()
+            onExerciseRequested: name => window.openExercise(name)
+            onExerciseFileRequested: window.openExerciseFile()
+            onSubmissionsRequested: window.openSubmissions()
+        }
     }
-    ClusterMenu {
+    LazyLoader {
         id: clusterMenu
-        session: window.session
-        opener: window.opener
-        rights: openHost.rights
-        freePlay: window.mode.current === WindowMode.Free
-        temporary: window.mode.onCopy
-        onOpenAsked: dialogPage => openHost.show(dialogPage)
-        onSnapshotAsked: openHost.saveSnapshot()
-        onSituationRequested: openHost.saveSituation()
-        onWritingAsked: openHost.askToWrite()
-        onResetRequested: questions.askReset()
-        onDeleteRequested: questions.askDelete()
+        sourceComponent: ClusterMenu {
+            session: window.session
+            opener: window.opener
+            rights: openHost.rights
+            freePlay: window.mode.current === WindowMode.Free
+            temporary: window.mode.onCopy
+            onOpenAsked: dialogPage => openHost.show(dialogPage)
+            onSnapshotAsked: openHost.saveSnapshot()
+            onSituationRequested: openHost.saveSituation()
+            onWritingAsked: openHost.askToWrite()
+            onResetRequested: questions.askReset()
+            onDeleteRequested: questions.askDelete()
+        }
     }
+    LazyLoader {
+        id: exportDialog
+        sourceComponent: ExportDialog {
+            lessons: window.mode.onCopy ? null : window.lessons
+            session: window.session
+            picture: page.pictures
+            scene: page.scene
+            onRecordingSaved: file => window.opener.recordingSaved(file)
+        }
+    }
+    LazyLoader {
+        id: sheet
+        sourceComponent: KeySheet {}
+    }
+    LazyLoader {
+        id: about
+        sourceComponent: AboutDialog {}
+    }
+    // qmllint enable unqualified
     OpenHost {
         id: openHost
         anchors.fill: parent
         session: window.session
         opener: window.opener
-    }
-    ExportDialog {
-        id: exportDialog
-        lessons: window.mode.onCopy ? null : window.lessons
-        session: window.session
-        picture: page.pictures
-        scene: page.scene
-        onRecordingSaved: file => window.opener.recordingSaved(file)
     }
     Loader {
         active: (window.second?.watched ?? null) !== null
@@ -274,14 +290,25 @@ T.ApplicationWindow {
     Connections {
         target: window.lessons
         function onPuzzleRequested(name: string) { window.openExercise(name) }
+        function onHandoutRequested() {
+            if (!window.mode.onCopy)
+                exportDialog.load().ask(ExportDialog.Handout)
+        }
     }
-    KeySheet { id: sheet }
-    AboutDialog { id: about }
-    SharingDialogs { live: window.lessons?.live ?? null }
+    LazyLoader {
+        id: sharing
+        anchors.fill: parent
+        needed: window.lessons?.live.sharing ?? false
+        sourceComponent: SharingDialogs { live: window.lessons?.live ?? null }  // qmllint disable unqualified
+    }
+    Connections {
+        target: window.lessons?.live ?? null
+        function onSetupRequested() { sharing.load().openSetup() }
+    }
     Shortcut {
         sequence: "Ctrl+Q"
         context: Qt.ApplicationShortcut  // also in dialogs and in the presenter window
-        enabled: !menu.opened  // the menu entry handles it then
+        enabled: !(menu.item as MainMenu)?.opened  // the menu entry handles it then
         onActivated: Qt.quit()
     }
     VisitQuestion { visit: window.visit }
@@ -343,12 +370,12 @@ T.ApplicationWindow {
         caption: page.scene.caption
         lessons: window.lessons
         lessonCopy: window.lessonCopy
-        onSheetAsked: sheet.open()
-        onAboutRequested: about.open()
+        onSheetAsked: sheet.load().open()
+        onAboutRequested: about.load().open()
         onOpenAsked: dialogPage => openHost.show(dialogPage)
         onSnapshotAsked: openHost.saveSnapshot()
         onSituationRequested: openHost.saveSituation()
-        onExportAsked: kind => exportDialog.ask(kind)
+        onExportAsked: kind => exportDialog.load().ask(kind)
         onBrowserRequested: kind => lists.openBrowser(kind, "")
         onCourseItemRequested: (kind, name) => lists.start(kind, name, 1)
         onExerciseFileRequested: window.openExerciseFile()
@@ -379,6 +406,6 @@ T.ApplicationWindow {
         guided: window.mode.guided
         inPuzzle: window.mode.inPuzzle
         asking: window.mode.inLesson && window.lessons.state === LessonPlayer.Asking
-        onSheetAsked: sheet.open()
+        onSheetAsked: sheet.load().open()
     }
 }

@@ -17721,14 +17721,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
 <context>
     <name>Stage</name>
     <message>
-        <source>Partition</source>
-        <translation>网络分区</translation>
-    </message>
-    <message>
-        <source>Heal</source>
-        <translation>修复</translation>
-    </message>
-    <message>
         <source>Watch in slow motion</source>
         <translation>慢动作观看</translation>
     </message>
@@ -17759,10 +17751,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>Show which nodes could win an election with their logs as they are now, and whose votes they would get</source>
         <translation>显示哪些节点凭当前的日志可能赢得选举，以及能得到谁的选票</translation>
-    </message>
-    <message>
-        <source>%1 · %2</source>
-        <translation>%1 · %2</translation>
     </message>
 </context>
 <context>
@@ -17924,6 +17912,21 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>%1 healthy</source>
         <translation>%1 正常</translation>
+    </message>
+</context>
+<context>
+    <name>StageMenus</name>
+    <message>
+        <source>%1 · %2</source>
+        <translation>%1 · %2</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>网络分区</translation>
+    </message>
+    <message>
+        <source>Heal</source>
+        <translation>修复</translation>
     </message>
 </context>
 <context>

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 namespace raftarium::gui {
 
@@ -20,6 +21,15 @@ Item* findItem(QQuickItem* from) {
     for (QQuickItem* child : from->childItems())
         if (auto* found = findItem<Item>(child)) return found;
     return nullptr;
+}
+
+// Creates the menus, dialogs and panels that would otherwise wait for their first use.
+inline void createLazyParts(const QObject& window) {
+    for (bool loaded = true; std::exchange(loaded, false);)  // what is loaded may hold further loaders
+        for (QObject* each : window.findChildren<QObject*>())
+            if (QByteArray(each->metaObject()->className()).startsWith("LazyLoader_") &&
+                !each->property("active").toBool())
+                loaded = each->setProperty("active", true);
 }
 
 // Of WCAG 2: 1 (none) to 21.

@@ -203,6 +203,7 @@ private:
     }
     bool isOpen(const char* name) const { return named(name) && named(name)->property("visible").toBool(); }
     QString firstMenuEntry() const {
+        if (named("mainMenu") == nullptr) createLazyParts(*window());
         for (int i = 0;; ++i) {
             QQuickItem* entry = nullptr;
             QMetaObject::invokeMethod(named("mainMenu"), "itemAt", Q_RETURN_ARG(QQuickItem*, entry), Q_ARG(int, i));

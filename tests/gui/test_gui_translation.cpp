@@ -289,12 +289,8 @@ void TestTranslation::everyStateOfTheWindow() {
 
 void TestTranslation::everyMenuAndDialog() {
     show(10.5);
-    for (bool loaded = true; std::exchange(loaded, false);)  // what is loaded may hold further loaders
-        for (QObject* each : m_window->window()->findChildren<QObject*>())
-            if (QByteArray(each->metaObject()->className()).startsWith("LazyLoader_") &&
-                !each->property("active").toBool())
-                loaded = each->setProperty("active", true);
-    for (const char* name : {"openDialog", "snapshotDialog", "targetDialog"})
+    createLazyParts(*m_window->window());
+    for (const char* name : {"mainMenu", "moveMenu", "openDialog", "palette", "snapshotDialog", "targetDialog"})
         QVERIFY2(m_window->window()->findChild<QObject*>(name), name);
     int opened = 0;
     std::vector<QPointer<QObject>> popups;  // what one shows may end while another is open

@@ -54,6 +54,7 @@ private slots:
 };
 
 void TestKeyboard::sheetHasTheKeysOfTheWindow() {
+    createLazyParts(*window());
     QSet<QString> there, listed;
     for (const QObject* one : window()->findChildren<QObject*>()) {
         // The keys of a menu are printed on its entries; those of a popup work only in it.

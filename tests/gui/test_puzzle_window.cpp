@@ -43,7 +43,10 @@ QString layoutFaults(MouseUser& user, const QString& name) {
 bool makeMove(MouseUser& user, const QString& node, const QString& entry) {
     const auto before = static_cast<int>(puzzleOf(user).played().size());
     user.clickAt(user.nodeAt(node));
-    const auto isOpen = [&] { return user.window()->findChild<QObject*>("moveMenu")->property("opened").toBool(); };
+    const auto isOpen = [&] {
+        const auto* menu = user.window()->findChild<QObject*>("moveMenu");
+        return menu != nullptr && menu->property("opened").toBool();
+    };
     return QTest::qWaitFor(isOpen, gui::kWithinMs) && user.click(entry) && reaches(user, before + 1);
 }
 

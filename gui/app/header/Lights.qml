@@ -20,6 +20,7 @@ T.AbstractButton {
     readonly property bool dataIsWrong: dataVerdict.length > 0
     readonly property bool failing: invariants.isBroken || dataIsWrong
     readonly property bool safe: invariants.allKept && !health.unknown
+    readonly property bool sheetOpen: (sheet.item as LightsSheet)?.opened ?? false
     property real maxTextWidth: Infinity
     signal saveAsked()
 
@@ -29,11 +30,11 @@ T.AbstractButton {
     focusPolicy: Qt.TabFocus
     Accessible.role: Accessible.Button
     Accessible.name: qsTr("Safety checks: %1").arg(word.text)
-    onClicked: sheet.opened ? sheet.close() : sheet.open()
+    onClicked: sheetOpen ? sheet.load().close() : sheet.load().open()
 
     background: Rectangle {
         radius: height / 2
-        color: root.hovered || sheet.opened ? Theme.color.hover : "transparent"
+        color: root.hovered || root.sheetOpen ? Theme.color.hover : "transparent"
         border.width: root.visualFocus ? 2 : 0
         border.color: Theme.color.accent
     }
@@ -58,18 +59,23 @@ T.AbstractButton {
     }
 
     DataHealth { id: health; session: root.session }
-    Hint { text: root.Accessible.name; shown: root.hovered && !sheet.opened }
-    LightsSheet {
+    Hint { text: root.Accessible.name; shown: root.hovered && !root.sheetOpen }
+    // qmllint disable unqualified
+    LazyLoader {
         id: sheet
-        x: root.width - width
-        y: root.height + Theme.gapSmall
-        invariants: root.invariants
-        dataProblems: health.reasons
-        dataGap: health.gap
-        onSaveAsked: root.saveAsked()
+        anchors.fill: parent
+        sourceComponent: LightsSheet {
+            x: root.width - width
+            y: root.height + Theme.gapSmall
+            invariants: root.invariants
+            dataProblems: health.reasons
+            dataGap: health.gap
+            onSaveAsked: root.saveAsked()
+        }
     }
+    // qmllint enable unqualified
     Connections {
         target: root.invariants
-        function onJustBroken() { sheet.open() }
+        function onJustBroken() { sheet.load().open() }
     }
 }

@@ -28,22 +28,33 @@ Item {
         visible: !root.missing
         sourceComponent: root.panel
     }
-    PushButton {
+    // qmllint disable unqualified
+    LazyLoader {
         id: expand
-        objectName: `expand-${root.workspace}`
         anchors.right: parent.right
         anchors.bottom: parent.bottom
         height: Theme.smallSize + Theme.gap
         visible: root.workspace.length > 0
-        small: true
-        plain: true
-        text: root.workspace === "keys" ? qsTr("Open in the Keys workspace ↗") : qsTr("Open in the WAL workspace ↗")
-        onClicked: root.session.selection.openWorkspace(root.workspace)
+        needed: visible
+        sourceComponent: PushButton {
+            objectName: `expand-${root.workspace}`
+            small: true
+            plain: true
+            text: root.workspace === "keys" ? qsTr("Open in the Keys workspace ↗") : qsTr("Open in the WAL workspace ↗")
+            onClicked: root.session.selection.openWorkspace(root.workspace)
+        }
     }
-    EmptyState {
-        anchors.centerIn: parent
+    LazyLoader {
+        anchors.fill: parent
         visible: root.missing
-        title: qsTr("This is a recording")
-        text: qsTr("A recording contains what the nodes reported: elections, messages, log entries and key changes. The store, watches and files are available only while a cluster is open.")
+        needed: visible
+        sourceComponent: Item {
+            EmptyState {
+                anchors.centerIn: parent
+                title: qsTr("This is a recording")
+                text: qsTr("A recording contains what the nodes reported: elections, messages, log entries and key changes. The store, watches and files are available only while a cluster is open.")
+            }
+        }
     }
+    // qmllint enable unqualified
 }

@@ -8,10 +8,10 @@ import Raftarium.Theme
 Card {
     id: root
 
-    property alias titles: strip.titles
-    property alias tab: strip.current
-    property alias canSplit: strip.canSplit
-    property alias split: strip.split
+    property var titles: []
+    property int tab: 0
+    property bool canSplit: false
+    property bool split: false
     readonly property real bodyY: strip.height + Theme.gap * 1.5
     signal chosen(int tab)
     signal besideAsked()
@@ -20,10 +20,19 @@ Card {
     clip: true
 
     HoverHandler { onHoveredChanged: if (hovered) root.entered() }
-    TabStrip {
+    // qmllint disable unqualified
+    LazyLoader {
         id: strip
         width: root.width
-        onChosen: tab => root.chosen(tab)
-        onBesideAsked: root.besideAsked()
+        needed: root.visible
+        sourceComponent: TabStrip {
+            titles: root.titles
+            current: root.tab
+            canSplit: root.canSplit
+            split: root.split
+            onChosen: tab => root.chosen(tab)
+            onBesideAsked: root.besideAsked()
+        }
     }
+    // qmllint enable unqualified
 }

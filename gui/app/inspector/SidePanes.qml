@@ -31,18 +31,22 @@ T.SplitView {
     orientation: Qt.Vertical
     handle: SplitHandle {}
 
-    PresenterNotes {
+    // qmllint disable unqualified
+    LazyLoader {
         visible: root.presenting
-        presenting: root.presenting
+        needed: root.presenting
         T.SplitView.fillHeight: !root.panes.inspectorShown
         T.SplitView.preferredHeight: root.height * 0.4
         T.SplitView.minimumHeight: 120 * Theme.u
-        session: root.session
-        mode: root.mode
-        lessons: root.lessons
-        otherScreen: Application.screens.length > 1
-        onEnded: root.endPresentationRequested()
-        onMoved: root.otherScreenRequested()
+        sourceComponent: PresenterNotes {
+            presenting: root.presenting
+            session: root.session
+            mode: root.mode
+            lessons: root.lessons
+            otherScreen: Application.screens.length > 1
+            onEnded: root.endPresentationRequested()
+            onMoved: root.otherScreenRequested()
+        }
     }
     Inspector {
         id: inspectorPane
@@ -53,13 +57,15 @@ T.SplitView {
         guided: root.guided
         wide: root.panes.inspecting && root.wide
     }
-    Feed {
+    LazyLoader {
         visible: root.panes.feedShown && !root.panes.inspecting
         T.SplitView.fillHeight: !root.panes.inspectorShown && !root.presenting
         T.SplitView.preferredHeight: 280 * Theme.u
         T.SplitView.minimumHeight: 100 * Theme.u
-        session: root.session
+        needed: visible
+        sourceComponent: Feed { session: root.session }
     }
+    // qmllint enable unqualified
     Connections {
         target: root.session.selection
         function onTabAsked() { root.panes.showInspector() }

@@ -16,6 +16,7 @@
 #include <QOffscreenSurface>
 #include <QOpenGLContext>
 #include <QOpenGLFunctions>
+#include <QQmlComponent>
 #include <QQuickItem>
 #include <QScreen>
 #include <QtQml/qqmlextensionplugin.h>
@@ -106,10 +107,11 @@ FirstPlace firstPlaceIn(const QRect& room) {
     return {place, false};
 }
 
-std::shared_ptr<QQmlApplicationEngine> windowEngine() {
-    static std::weak_ptr<QQmlApplicationEngine> current;
+std::shared_ptr<QQmlEngine> windowEngine() {
+    static std::weak_ptr<QQmlEngine> current;
     if (auto engine = current.lock()) return engine;
-    auto engine = std::make_shared<QQmlApplicationEngine>();
+    auto engine = std::make_shared<QQmlEngine>();
+    QObject::connect(engine.get(), &QQmlEngine::quit, qApp, &QCoreApplication::quit, Qt::QueuedConnection);
     engine->addImportPath(QStringLiteral("qrc:/qt/qml"));
     current = engine;
     return engine;
@@ -137,11 +139,9 @@ MainWindow::MainWindow(Session* session, ClusterOpener* opener, const QSize& siz
     }
     m_engine->setUiLanguage(Language::current());
     m_engine->retranslate();  // singletons may be older than the language
-    m_engine->setInitialProperties(properties);
-    const qsizetype windowsBefore = m_engine->rootObjects().size();
-    m_engine->load(QUrl(QStringLiteral("qrc:/qt/qml/Raftarium/App/Main.qml")));
-    const QList<QObject*> windows = m_engine->rootObjects();
-    if (windows.size() > windowsBefore) m_window = qobject_cast<QQuickWindow*>(windows.last());
+    QQmlComponent component(m_engine.get(), QUrl(QStringLiteral("qrc:/qt/qml/Raftarium/App/Main.qml")));
+    m_window = qobject_cast<QQuickWindow*>(component.createWithInitialProperties(properties));
+    if (m_window == nullptr) qWarning().noquote() << component.errorString();
 }
 
 MainWindow::~MainWindow() {

@@ -10,7 +10,7 @@
 #include "gui/session/models/session.h"
 
 #include <QJsonObject>
-#include <QQmlApplicationEngine>
+#include <QQmlEngine>
 #include <QQuickWindow>
 #include <QSize>
 
@@ -36,7 +36,7 @@ struct FirstPlace {
 FirstPlace firstPlaceIn(const QRect& room);
 
 // Returns the engine of all main windows. As long as it is held, a new window need not load the QML types again.
-std::shared_ptr<QQmlApplicationEngine> windowEngine();
+std::shared_ptr<QQmlEngine> windowEngine();
 
 class MainWindow : public QObject {
 public:
@@ -57,7 +57,7 @@ protected:
 private:
     Session* const m_session;
     KeyPlaces m_places;
-    const std::shared_ptr<QQmlApplicationEngine> m_engine = windowEngine();
+    const std::shared_ptr<QQmlEngine> m_engine = windowEngine();
     QQuickWindow* m_window = nullptr;
 };
 

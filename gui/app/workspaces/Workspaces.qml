@@ -15,8 +15,8 @@ FocusScope {
 
     required property Session session
     required property ClusterOpener opener
-    property alias current: navigator.current
-    property alias locked: navigator.locked
+    property alias current: workspaceNavigator.current
+    property alias locked: workspaceNavigator.locked
     property string requested  // by a lesson's step; may be empty
     property string dataVerdict  // such as "Data differs"; empty if nothing is wrong with the nodes' data
     signal openRequested()
@@ -40,7 +40,7 @@ FocusScope {
         // Keys and WAL open the member that is selected in the post-mortem.
         if (name !== "cluster" && postMortemItem?.ready)
             postMortemItem.openMember(name)
-        navigator.show(name)
+        workspaceNavigator.show(name)
     }
     // Runs one of KeyCommands.names in the Keys workspace.
     function runKeyCommand(name: string) {
@@ -78,10 +78,10 @@ FocusScope {
 
     Later {
         id: showRequested
-        onDue: navigator.show(root.requested)
+        onDue: workspaceNavigator.show(root.requested)
     }
     WorkspaceNavigator {
-        id: navigator
+        id: workspaceNavigator
         objectName: "navigator"
         session: root.session
     }
@@ -89,7 +89,7 @@ FocusScope {
         target: root.opener
 
         function onDone() {
-            navigator.show(navigator.current)  // Alt+Left must not return to what was open before
+            workspaceNavigator.show(workspaceNavigator.current)  // Alt+Left must not return to what was open before
         }
     }
     LazyLoader {
@@ -135,21 +135,22 @@ FocusScope {
                 session: root.session
                 onClusterRequested: name => root.opener.openSaved(name)
                 onRestoreRequested: {
-                    navigator.show("keys")
+                    workspaceNavigator.show("keys")
                     root.keysItem?.restoreAll()
                 }
             }
         }
-        // qmllint enable unqualified
-        OfflineScreen {
-            anchors.fill: parent
-            visible: root.placeholderShown
-            source: root.source
-            navigator: navigator
-            replaying: root.source.state === OfflineSource.Canceled && (root.session.links.outcomes?.loading ?? false)
-            onOpenRequested: root.openRequested()
-            onRestoreRequested: root.opener.restoreSnapshot(root.source.path)
+        Workspace {
+            needed: root.placeholderShown
+            sourceComponent: OfflineScreen {
+                source: root.source
+                navigator: workspaceNavigator
+                replaying: root.source.state === OfflineSource.Canceled && (root.session.links.outcomes?.loading ?? false)
+                onOpenRequested: root.openRequested()
+                onRestoreRequested: root.opener.restoreSnapshot(root.source.path)
+            }
         }
+        // qmllint enable unqualified
         // The caption band, which shows notices next to the stage, is hidden.
         Notice {
             anchors.right: parent.right
@@ -161,17 +162,22 @@ FocusScope {
             session: root.session
         }
     }
-    LinkStrip {
+    // qmllint disable unqualified
+    LazyLoader {
         id: strip
-        objectName: "linkStrip"
         anchors.bottom: parent.bottom
         width: parent.width
         visible: root.current !== "cluster" && root.requested.length === 0  // a lesson needs the room
-        session: root.session
-        navigator: navigator
-        hints: root.keysItem?.hints ?? root.walItem?.hints ?? []
-        showsSelection: root.keysItem?.showsSelection ?? root.walItem?.showsSelection ?? true
+        needed: visible
+        sourceComponent: LinkStrip {
+            objectName: "linkStrip"
+            session: root.session
+            navigator: workspaceNavigator
+            hints: root.keysItem?.hints ?? root.walItem?.hints ?? []
+            showsSelection: root.keysItem?.showsSelection ?? root.walItem?.showsSelection ?? true
+        }
     }
+    // qmllint enable unqualified
 
     Shortcut {
         sequence: "Ctrl+1"
@@ -187,8 +193,8 @@ FocusScope {
     }
     Shortcut {
         sequence: "Alt+Left"
-        enabled: navigator.canGoBack
-        onActivated: navigator.goBack()
+        enabled: workspaceNavigator.canGoBack
+        onActivated: workspaceNavigator.goBack()
     }
     Shortcut {
         sequence: "F6"

@@ -71,10 +71,6 @@ Dialog {
             progress.open()
     }
 
-    Connections {
-        target: root.lessons
-        function onHandoutRequested() { root.ask(ExportDialog.Handout) }
-    }
     Exporter {
         id: exporter
         session: root.session

@@ -34,33 +34,6 @@ SmoothRectangle {
     radius: Theme.radius
     clip: true
 
-    // Beside what they belong to: right of it, else left.
-    function openBeside(menu: PopupMenu, x: real, y: real, reach: real) {
-        const right = x + reach + Theme.gap
-        menu.popup(stage, right + menu.implicitWidth < stage.width ? right : Math.max(0, x - reach - Theme.gap - menu.implicitWidth), y)
-    }
-    function openNodeMenu(name: string) {
-        const row = stage.statusOf(name), links = stage.linksOf(name)
-        if (moves) {
-            moveMenu.node = name
-            moveMenu.heading = qsTr("%1 · %2").arg(name).arg(row.line ?? "")
-            return openAtNode(moveMenu, name)
-        }
-        nodeMenu.node = ""  // so that its entries are checked again
-        nodeMenu.process = row.process ?? NodeProcess.Running
-        nodeMenu.role = row.role ?? ""
-        nodeMenu.line = row.line ?? ""
-        nodeMenu.cutOff = links.cutOff
-        nodeMenu.faulty = links.faulty
-        nodeMenu.hasLinkFaults = stage.can(name, StageItem.LinkFaults)
-        nodeMenu.hasDiskFaults = stage.can(name, StageItem.DiskFaults)
-        nodeMenu.node = name
-        openAtNode(nodeMenu, name)
-    }
-    function openAtNode(menu: PopupMenu, name: string) {
-        const place = stage.menuPosition(name, Qt.size(menu.implicitWidth, menu.offeredHeight()))
-        menu.popup(stage, place.x, place.y)
-    }
     function heal() {
         if (moves)
             moves.chosen("heal")
@@ -119,16 +92,10 @@ SmoothRectangle {
             partitionTool: root.partitionTool
             onHealRequested: root.heal()
             onPartitionDone: root.partitionTool = false
-            onNodeClicked: name => root.openNodeMenu(name)
-            onClientClicked: (name, at) => clientEditor.edit(name, at)
-            onLinkClicked: (from, to, x, y) => {
-                if (root.moves)
-                    return
-                linkMenu.from = from
-                linkMenu.to = to
-                root.openBeside(linkMenu, x, y, Theme.gapLarge)
-            }
-            onWallClicked: (x, y) => root.openBeside(wallMenu, x, y, Theme.gapLarge)
+            onNodeClicked: name => menus.openNodeMenu(name)
+            onClientClicked: (name, at) => menus.editClient(name, at)
+            onLinkClicked: (from, to, x, y) => menus.openLinkMenu(from, to, x, y)
+            onWallClicked: (x, y) => menus.openWallMenu(x, y)
         }
         CardButtons { scene: stage; moves: root.moves }
     }
@@ -198,13 +165,14 @@ SmoothRectangle {
         onClicked: root.session.player.setSpeed(stage.slowMotion)
     }
 
-    NodeMenu { id: nodeMenu; inLesson: root.teaching; session: root.session; onWipeAsked: node => root.wipeAsked(node); onRemoveAsked: node => root.removeAsked(node) }
-    MoveMenu { id: moveMenu; objectName: "moveMenu"; moves: root.moves }
-    ClientEditor { id: clientEditor; session: root.session }
-    LinkMenu { id: linkMenu; session: root.session }
-    PopupMenu {
-        id: wallMenu
-        heading: qsTr("Partition")
-        MenuEntry { text: qsTr("Heal"); onTriggered: root.heal() }
+    StageMenus {
+        id: menus
+        scene: stage
+        session: root.session
+        moves: root.moves
+        inLesson: root.teaching
+        onHealRequested: root.heal()
+        onWipeRequested: node => root.wipeAsked(node)
+        onRemoveRequested: node => root.removeAsked(node)
     }
 }

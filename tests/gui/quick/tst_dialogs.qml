@@ -109,7 +109,8 @@ Item {
         // The panel of a tab.
         function open(tab) {
             bench.session.selection.openTab(tab)
-            const loader = Find.first(Find.first(all(), item => item.objectName === "inspector"), item => item.sourceComponent !== undefined)
+            const inspector = Find.first(all(), item => item.objectName === "inspector")
+            const loader = Find.first(inspector, item => item.sourceComponent && item.sourceComponent === item.parent.panel)
             verify(loader !== null)
             tryVerify(() => loader.item !== null && loader.status === Loader.Ready, 5000, tab)
             return loader.item

@@ -15,17 +15,17 @@ Item {
     id: root
 
     required property LiveClass live  // may be null
+    readonly property bool joinScreenShown: live?.joinScreenShown ?? false
 
-    Connections {
-        target: root.live
-        function onSetupRequested() {
-            setup.addresses = root.live.addresses()
-            setup.current = 0
-            setup.error = ""
-            setup.open()
-        }
-        function onJoinScreenChanged() { root.live.joinScreenShown ? joining.open() : joining.close() }
+    function openSetup() {
+        setup.addresses = live.addresses()
+        setup.current = 0
+        setup.error = ""
+        setup.open()
     }
+
+    onJoinScreenShownChanged: joinScreenShown ? joining.open() : joining.close()
+
     Dialog {
         id: setup
 
