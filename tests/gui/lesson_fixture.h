@@ -8,6 +8,7 @@
 #include "gui/app/content/lesson_cluster.h"
 #include "gui/app/content/lesson_copy.h"
 #include "gui/app/window/window.h"
+#include "tests/gui/layout/cheap_frames.h"
 #include "tests/gui/layout/window_contents.h"
 #include "tests/gui/scene.h"
 #include "tests/gui/shown_item.h"
@@ -57,7 +58,7 @@ protected:
         m_link = std::make_unique<ClusterLink>(m_session.get());
         m_window = std::make_unique<MainWindow>(m_session.get(), m_opener.get(), QSize(1500, 900));
         QVERIFY(m_window->window());
-        test::skipPainting(*m_window->window());
+        test::useCheapFrames(*m_window->window());
         m_lessons = std::make_unique<LessonPlayer>(*m_session, clock, store());
         m_laboratory = std::make_unique<Laboratory>(*m_session, clock);
         m_content = std::make_unique<WindowContent>(*m_link, home);

@@ -8,6 +8,7 @@
 #include "gui/kit/theme/theme.h"
 #include "gui/views/ring/draw_client_rows.h"
 #include "gui/views/ring/stage_item.h"
+#include "tests/gui/layout/cheap_frames.h"
 #include "tests/gui/layout/window_contents.h"
 #include "tests/gui/layout/window_faults.h"
 #include "tests/gui/scene.h"
@@ -31,7 +32,7 @@ public:
         options->size = QSize(1280, 720);
         m_app = std::make_unique<gui::Application>(*options, m_language);
         if (window() == nullptr) return false;
-        skipPainting(*window());
+        useCheapFrames(*window());
         return m_app->open().ok() && QTest::qWaitForWindowExposed(window());
     }
     ~MouseUser() {

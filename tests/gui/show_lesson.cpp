@@ -6,6 +6,7 @@
 // or if the correct answer to a question is not the expected one.
 #include "gui/app/startup/application.h"
 #include "gui/kit/theme/theme.h"
+#include "tests/gui/layout/cheap_frames.h"
 #include "tests/gui/layout/lesson_driver.h"
 #include "tests/gui/layout/window_contents.h"
 #include "tests/gui/layout/window_faults.h"
@@ -174,7 +175,7 @@ int main(int argc, char** argv) {
     gui::Language language;
     gui::Application application(*options, language);
     if (application.window() == nullptr) return 1;
-    if (screenshots.folder.isEmpty()) test::skipPainting(*application.window());
+    if (screenshots.folder.isEmpty()) test::useCheapFrames(*application.window());
     if (!QTest::qWaitForWindowExposed(application.window(), 60'000)) return 1;
     LessonChecker checker(*application.window(), language, screenshots, *options);
     bool passed = true;

@@ -1,4 +1,4 @@
-add_library(raftarium_test_layout STATIC text_boxes.cpp window_contents.cpp window_faults.cpp)
+add_library(raftarium_test_layout STATIC cheap_frames.cpp text_boxes.cpp window_contents.cpp window_faults.cpp)
 raftarium_unity(raftarium_test_layout)
 target_link_libraries(raftarium_test_layout PRIVATE raftarium_gui Qt6::Test raftarium_test_flags raftarium_warnings)
 target_compile_options(raftarium_test_layout PRIVATE -fPIC)
@@ -13,10 +13,10 @@ target_compile_options(show_lesson PRIVATE -fPIC)
 target_precompile_headers(show_lesson REUSE_FROM raftarium_test_gui)
 add_dependencies(show_lesson raftarium-node raftarium-node-mutant raftariumctl)
 
-# Each test plays one lesson and checks the layout at every stop. It takes one slot, because it often waits for the cluster.
+# Each test plays one lesson and checks the layout at every stop.
 file(GLOB lessons CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/lessons/*.yaml)
 foreach(file IN LISTS lessons)
   get_filename_component(lesson ${file} NAME_WE)
   raftarium_test(test_lesson_layout.${lesson} COMMAND show_lesson --lesson ${lesson} USES ../show_lesson.cpp
-    PROPERTIES LABELS gui TIMEOUT 900 PROCESSORS 1 ENVIRONMENT RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+    PROPERTIES LABELS gui TIMEOUT 900 ENVIRONMENT RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 endforeach()

@@ -187,12 +187,6 @@ private:
     int m_order = 0;
 };
 
-void forbidPainting(QQuickItem& item) {
-    if (item.flags().testFlag(QQuickItem::ItemHasContents)) item.setFlag(QQuickItem::ItemHasContents, false);
-    const QList<QQuickItem*> children = item.childItems();
-    for (QQuickItem* child : children) forbidPainting(*child);
-}
-
 // A view reports the position of its button from a zero timer after each frame. This fires those timers alone,
 // because running the event loop would also move the cluster on.
 void publishViews(QQuickItem& item) {
@@ -209,13 +203,6 @@ void publishViews(QQuickItem& item) {
 }
 
 }  // namespace window_contents
-
-// The signal comes after a frame's layout, which may create items, and before its painting.
-void skipPainting(QQuickWindow& window) {
-    if (!qEnvironmentVariableIsEmpty("RAFTARIUM_SCREENSHOTS")) return;
-    QObject::connect(&window, &QQuickWindow::afterAnimating, &window,
-                     [&window] { window_contents::forbidPainting(*window.contentItem()); });
-}
 
 // Only a real frame lays out everything: QQuickItem::ensurePolished() has no effect on a SplitView.
 void finishLayout(QQuickWindow& window) {

@@ -44,10 +44,6 @@ struct WindowContents {
     QStringList missingTargets;  // the caption points at them, but the view does not show them
 };
 
-// From now on, the window's frames are laid out but stay empty, unless RAFTARIUM_SCREENSHOTS is set. Painting takes
-// most of a frame's time.
-void skipPainting(QQuickWindow& window);
-
 // Lays out an exposed window, as the next frame would.
 void finishLayout(QQuickWindow& window);
 
