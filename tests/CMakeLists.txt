@@ -48,23 +48,18 @@ function(raftarium_test_library name)
 endfunction()
 
 # raftarium_tests(FOLDER LABEL unit|conformance|sim|e2e|gui SOURCES ... DEPS ... [PRECOMPILED runner|services|gui] [OPTIMISED]
-#   [MAIN main.cpp] [TIMEOUT s] [WAITS] [ENVIRONMENT ...] [EACH_FILE TEST VARIABLE PATTERN]): the test program of a folder. Each source with
+#   [MAIN main.cpp] [TIMEOUT s] [ENVIRONMENT ...] [EACH_FILE TEST VARIABLE PATTERN]): the test program of a folder. Each source with
 # a RAFTARIUM_TEST_CLASS becomes one CTest entry, named like the source, with the prefix test_. PRECOMPILED names the raftarium_test_
 # library whose precompiled headers the sources start from. EACH_FILE splits TEST into an entry TEST.STEM for each file that matches
 # PATTERN, with the file's path in the environment VARIABLE.
 function(raftarium_tests folder)
-  cmake_parse_arguments(ARG "OPTIMISED;WAITS" "LABEL;TIMEOUT;MAIN;PRECOMPILED" "SOURCES;DEPS;ENVIRONMENT;EACH_FILE" ${ARGN})
+  cmake_parse_arguments(ARG "OPTIMISED" "LABEL;TIMEOUT;MAIN;PRECOMPILED" "SOURCES;DEPS;ENVIRONMENT;EACH_FILE" ${ARGN})
   list(POP_FRONT ARG_EACH_FILE each_test each_variable each_pattern)
   if(NOT ARG_TIMEOUT)
     set(ARG_TIMEOUT 300)
   endif()
   if(NOT ARG_PRECOMPILED)
     set(ARG_PRECOMPILED runner)
-  endif()
-  # ./dev test gives each core four slots. A test takes two, or one if it mostly WAITS for other processes.
-  set(places 2)
-  if(ARG_WAITS)
-    set(places 1)
   endif()
   if(NOT ARG_MAIN)
     set(ARG_MAIN ${PROJECT_SOURCE_DIR}/tests/runner/main.cpp)
@@ -97,7 +92,7 @@ function(raftarium_tests folder)
       set(test test_${test})
     endif()
     set(environment RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY} QT_QPA_PLATFORM=offscreen QTEST_FUNCTION_TIMEOUT=${ARG_TIMEOUT}000 ${ARG_ENVIRONMENT})
-    set(entry COMMAND ${program} ${class} USES ${source} PROPERTIES LABELS ${ARG_LABEL} TIMEOUT ${ARG_TIMEOUT} PROCESSORS ${places})
+    set(entry COMMAND ${program} ${class} USES ${source} PROPERTIES LABELS ${ARG_LABEL} TIMEOUT ${ARG_TIMEOUT})
     if(NOT test STREQUAL "${each_test}")
       raftarium_test(${test} ${entry})
       set_property(TEST ${test} PROPERTY ENVIRONMENT ${environment})
@@ -110,11 +105,6 @@ function(raftarium_tests folder)
       set_property(TEST ${test}.${stem} PROPERTY ENVIRONMENT ${environment} ${each_variable}=${file})
     endforeach()
   endforeach()
-endfunction()
-
-# raftarium_tests_wait(TEST...) applies WAITS to single tests.
-function(raftarium_tests_wait)
-  set_tests_properties(${ARGN} PROPERTIES PROCESSORS 1)
 endfunction()
 
 foreach(area support ports base clock tls raft mvcc auth telemetry wire storage node rpc observe page classroom inspect client evidence control plan schedule laboratory lesson exercise course input tools fuzz conformance sim e2e gui web bench layers build)

@@ -1,5 +1,5 @@
 raftarium_test(test_build COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_build.py ${CMAKE_CXX_COMPILER} ${PROJECT_BINARY_DIR})
-set_tests_properties(test_build PROPERTIES LABELS unit PROCESSORS 2)
+set_tests_properties(test_build PROPERTIES LABELS unit)
 
 raftarium_test(test_in_container COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_in_container.py)
 set_tests_properties(test_in_container PROPERTIES LABELS unit)
@@ -8,5 +8,5 @@ set_tests_properties(test_in_container PROPERTIES LABELS unit)
 cmake_path(GET PROJECT_BINARY_DIR FILENAME preset)
 if(RAFTARIUM_GUI AND PROJECT_BINARY_DIR STREQUAL "${PROJECT_SOURCE_DIR}/build/${preset}")
   raftarium_test(test_check COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/test_check.py
-    PROPERTIES LABELS unit PROCESSORS 2 ENVIRONMENT RAFTARIUM_PRESET=${preset})
+    PROPERTIES LABELS unit ENVIRONMENT RAFTARIUM_PRESET=${preset})
 endif()

@@ -1,4 +1,3 @@
 find_package(ZLIB REQUIRED)
 raftarium_tests(classroom LABEL unit SOURCES test_class_server.cpp test_stage_feed.cpp
   DEPS raftarium_classroom raftarium_synthetic raftarium_test_ports ZLIB::ZLIB)
-raftarium_tests_wait(test_class_server)

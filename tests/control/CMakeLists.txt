@@ -10,4 +10,3 @@ raftarium_tests(control LABEL unit PRECOMPILED services SOURCES test_control_act
   test_plan_audit.cpp test_redacted_actions.cpp test_remote_members.cpp test_rewind_files.cpp test_store_comparison.cpp
   test_control_supervisor.cpp test_control_tls.cpp test_supervisor_members.cpp test_supervisor_processes.cpp test_supervisor_settings.cpp test_supervisor_etcd.cpp test_event_order.cpp test_join.cpp test_key_file.cpp DEPS raftarium_control raftarium_proto_services raftarium_test_ports nlohmann_json::nlohmann_json ENVIRONMENT "RAFTARIUM_TESTS_DIR=${CMAKE_BINARY_DIR}/tests")
 add_dependencies(test_control fake_node fake_supervisor)
-raftarium_tests_wait(test_control_chaos test_control_cluster test_join)

@@ -1,6 +1,6 @@
 # Real processes, driven as a user would.
 find_package(ZLIB REQUIRED)
-raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 WAITS SOURCES
+raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 SOURCES
   caption_checker.cpp caption_decision_rules.cpp
   clocked_cluster.cpp
   cluster_captions.cpp
@@ -84,8 +84,6 @@ add_dependencies(test_e2e raftarium-node raftariumctl)
 add_dependencies(test_e2e raftarium-node-mutant)
 # RAFTARIUM_MIX_COUNT=100000 ./dev test -R node_mix takes longer than Qt Test gives a function.
 set_tests_properties(test_node_mix test_node_mixed_random test_cluster_clock_random test_cluster_rewind_random test_cluster_captions test_cluster_power_off test_damaged_recovery test_replay_decisions test_recovery_rule PROPERTIES TIMEOUT 3600)
-# These start some hundred short processes, or are the load themselves.
-set_tests_properties(test_node_ctl_users test_node_load test_node_users PROPERTIES PROCESSORS 2)
 set_property(TEST test_node_mix test_node_mixed_random test_cluster_clock_random test_cluster_rewind_random test_cluster_captions test_cluster_power_off test_damaged_recovery APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=3600000)
 
 raftarium_test(test_cluster_health COMMAND /usr/bin/python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/cluster_health.py USES raftarium-node raftariumctl

@@ -60,7 +60,7 @@ foreach(name wal snap bbolt salvage request door http1 http2 grpc peer keys gate
     endif()
     file(GLOB found CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/found/${name}/*)
     raftarium_test(fuzz_${name} COMMAND fuzz_${name}_regression --rounds ${FUZZ_ROUNDS_${name}} ${found} USES fuzz_${name}.cpp)
-    set_tests_properties(fuzz_${name} PROPERTIES LABELS unit TIMEOUT 300 PROCESSORS 2)
+    set_tests_properties(fuzz_${name} PROPERTIES LABELS unit TIMEOUT 300)
     add_dependencies(unit_tests fuzz_${name}_regression)
   endif()
 endforeach()

@@ -100,11 +100,9 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   DEPS raftarium_test_layout raftarium_test_ports raftarium_gui raftarium_synthetic)
 set_tests_properties(test_cluster_link test_cross_links test_entry_fates test_free_play test_free_play_controls test_free_play_rewind test_rewind_positions test_wide_stage test_lesson_flow test_paused_cluster PROPERTIES TIMEOUT 600)
 set_tests_properties(test_lesson_copy test_lesson_review test_puzzle_window PROPERTIES TIMEOUT 600)
-raftarium_tests_wait(test_lesson_copy test_lesson_review)
 set_tests_properties(test_copied_commands test_gui_smoke test_laboratory test_lesson_player test_live_class PROPERTIES TIMEOUT 900)
 set_property(TEST test_copied_commands APPEND PROPERTY ENVIRONMENT QTEST_FUNCTION_TIMEOUT=900000)
 set_tests_properties(test_gui_translation PROPERTIES TIMEOUT 600)
-raftarium_tests_wait(test_cluster_link test_copied_commands test_entry_fates test_free_play test_free_play_controls test_free_play_rewind test_rewind_positions test_wide_stage test_lesson_flow test_paused_cluster test_recordings test_user_watch)
 list(JOIN RAFTARIUM_LUPDATE | RAFTARIUM_LUPDATE_COMMAND)
 target_compile_definitions(test_gui PRIVATE RAFTARIUM_LUPDATE_COMMAND="${RAFTARIUM_LUPDATE_COMMAND}"
   RAFTARIUM_LRELEASE="$<TARGET_FILE:Qt6::lrelease>")
@@ -127,7 +125,7 @@ target_compile_options(test_quick PRIVATE -fPIC)
 target_precompile_headers(test_quick REUSE_FROM raftarium_test_gui)
 add_dependencies(test_quick raftarium-node raftariumctl)
 raftarium_test(test_quick COMMAND test_quick USES quick/main.cpp)
-set_tests_properties(test_quick PROPERTIES LABELS gui TIMEOUT 600 PROCESSORS 2
+set_tests_properties(test_quick PROPERTIES LABELS gui TIMEOUT 600
   ENVIRONMENT "RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};QT_QPA_PLATFORM=offscreen")
 
 # The QML sources with no finding of qmllint: as the one of Debian 12 and Ubuntu 24.04 has it, others find other things. The last
@@ -141,7 +139,7 @@ if(Qt6_VERSION VERSION_LESS 6.5)
       "$<${of},QT_QML_LINT_FILES>")
     # qmllint 6.4 can read uninitialized memory when a function calls a method of a typed parameter. Filling the heap makes it crash
     # on such a file every time, instead of now and then.
-    set_tests_properties(qml_${area} PROPERTIES LABELS gui PROCESSORS 2 ENVIRONMENT "MALLOC_PERTURB_=165;GLIBC_TUNABLES=glibc.malloc.tcache_count=0")
+    set_tests_properties(qml_${area} PROPERTIES LABELS gui ENVIRONMENT "MALLOC_PERTURB_=165;GLIBC_TUNABLES=glibc.malloc.tcache_count=0")
   endforeach()
   raftarium_test(qml_check_fails COMMAND ${lint} ${CMAKE_CURRENT_SOURCE_DIR}/bad/Unqualified.qml)
   set_tests_properties(qml_check_fails PROPERTIES LABELS gui PASS_REGULAR_EXPRESSION "Unqualified access")

@@ -4,7 +4,7 @@ raftarium_tests(lesson LABEL unit SOURCES test_advice.cpp test_expression.cpp te
   test_lesson_show.cpp test_student_turns.cpp test_saved_progress.cpp DEPS raftarium_lesson)
 
 # These tests play lessons on real processes, without a window.
-raftarium_tests(lessons LABEL e2e TIMEOUT 900 WAITS SOURCES test_headless_run.cpp test_lessons.cpp DEPS raftarium_lesson
+raftarium_tests(lessons LABEL e2e TIMEOUT 900 SOURCES test_headless_run.cpp test_lessons.cpp DEPS raftarium_lesson
   EACH_FILE test_lessons RAFTARIUM_LESSON resources/lessons/*.yaml)
 add_dependencies(test_lessons raftarium-node raftarium-node-mutant raftariumctl)
 target_compile_definitions(test_lessons PRIVATE RAFTARIUM_HAS_LAYOUT_TESTS=$<BOOL:${RAFTARIUM_GUI}>)

@@ -1,4 +1,4 @@
-raftarium_tests(proxy LABEL unit WAITS SOURCES
+raftarium_tests(proxy LABEL unit SOURCES
   fake_member.cpp
   proxy_fixture.cpp
   test_proxy_etcd.cpp

@@ -40,4 +40,3 @@ raftarium_tests(rpc LABEL unit PRECOMPILED services SOURCES
   test_gateway_limits.cpp
   test_handler_exceptions.cpp
   DEPS raftarium_rpc raftarium_proto_services raftarium_test_ports)
-raftarium_tests_wait(test_client_api test_watch_api)

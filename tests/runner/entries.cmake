@@ -5,13 +5,22 @@ add_executable(record_time ${CMAKE_CURRENT_LIST_DIR}/record_time.cpp)
 target_link_libraries(record_time PRIVATE raftarium_warnings)
 set_target_properties(record_time PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 
-# Sets SECONDS_OF_<test> to the elapsed time that was last recorded.
+# Sets SECONDS_OF_<test> to the elapsed time that was last recorded, and SLOTS_OF_<test> to the share of a core that the test used, in
+# sixths. ./dev test gives each core six slots, so it runs two busy tests on it, or up to six that mostly wait.
 set(recorded_times ${PROJECT_SOURCE_DIR}/tests/times.tsv)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${recorded_times})
 file(STRINGS ${recorded_times} rows)
 foreach(row IN LISTS rows)
-  if(row MATCHES "^([^\t]+)\t[0-9.]+\t([0-9.]+)$")
-    set(SECONDS_OF_${CMAKE_MATCH_1} ${CMAKE_MATCH_2})
+  if(NOT row MATCHES "^([^\t]+)\t([0-9]+)\\.([0-9])\t([0-9]+)\\.([0-9])$")
+    continue()
+  endif()
+  set(SECONDS_OF_${CMAKE_MATCH_1} ${CMAKE_MATCH_4}.${CMAKE_MATCH_5})
+  # The times are in tenths of a second. One is added to each, so that a test that was too short to measure counts as busy.
+  math(EXPR twelfths "12 * (${CMAKE_MATCH_2}${CMAKE_MATCH_3} + 1) / (${CMAKE_MATCH_4}${CMAKE_MATCH_5} + 1)")
+  if(twelfths LESS 3)
+    set(SLOTS_OF_${CMAKE_MATCH_1} 1)
+  elseif(twelfths LESS 5)
+    set(SLOTS_OF_${CMAKE_MATCH_1} 2)
   endif()
 endforeach()
 
@@ -39,7 +48,10 @@ function(raftarium_test name)
   if(NOT DEFINED SECONDS_OF_${name})
     set(SECONDS_OF_${name} 1000)
   endif()
-  set_property(TEST ${name} PROPERTY COST ${SECONDS_OF_${name}})
+  if(NOT DEFINED SLOTS_OF_${name})
+    set(SLOTS_OF_${name} 3)
+  endif()
+  set_tests_properties(${name} PROPERTIES COST ${SECONDS_OF_${name}} PROCESSORS ${SLOTS_OF_${name}})
 endfunction()
 
 # raftarium_test_on_new_etcd(TEST PROGRAM CLASS [FUNCTION...]) repeats a test on etcd 3.6 and 3.7, as TEST_etcd36 and TEST_etcd37.

@@ -11,8 +11,8 @@ mkdir -p "$build/Testing"
 rm -f "$times"
 
 status=0
-# Each core has four slots. tests/CMakeLists.txt says how many a test takes.
-ctest --preset "$preset" -j $((4 * cores)) "$@" || status=$?
+# Each core has six slots. entries.cmake says how many a test takes.
+ctest --preset "$preset" -j $((6 * cores)) "$@" || status=$?
 [[ -s $times ]] || exit "$status"
 
 # CTest counts a class as passed even if Qt Test skipped some of its functions, so list them with their reasons.

@@ -9,12 +9,12 @@ target_link_libraries(simulate PRIVATE raftarium_sim CLI11::CLI11 raftarium_warn
 set_target_properties(simulate PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 raftarium_unoptimized(simulate)
 raftarium_test(simulate_seeds COMMAND simulate --seeds 40 --long-seeds 300 --seconds 60 --replay-with "./dev sim")
-set_tests_properties(simulate_seeds PROPERTIES LABELS sim TIMEOUT 300 PROCESSORS 2)
+set_tests_properties(simulate_seeds PROPERTIES LABELS sim TIMEOUT 300)
 # A seed that found a fault: a leader that removed itself fell silent before the one left knew.
 raftarium_test(simulate_found COMMAND simulate --from 2479 --seeds 1 --replay-with "./dev sim")
 # And one that found the check too strict: an acknowledgement of entries that a later leader replaced before they were written.
 raftarium_test(simulate_replaced COMMAND simulate --from 2426 --seeds 1 --replay-with "./dev sim")
-set_tests_properties(simulate_found simulate_replaced PROPERTIES LABELS sim TIMEOUT 300 PROCESSORS 2)
+set_tests_properties(simulate_found simulate_replaced PROPERTIES LABELS sim TIMEOUT 300)
 raftarium_tests(sim LABEL sim OPTIMISED SOURCES test_lights.cpp test_mutants.cpp test_one_election.cpp test_power_loss.cpp test_rules.cpp test_sim.cpp test_sim_leases.cpp
   DEPS raftarium_sim)
 
