@@ -40,7 +40,7 @@ add_subdirectory(lesson)
 add_subdirectory(exercise)
 add_subdirectory(course)
 add_subdirectory(tools)
-raftarium_unoptimized(raftarium_archive raftarium_classroom raftarium_control raftarium_course raftarium_ctl raftarium_exercise
+raftarium_unoptimized(raftarium_archive raftarium_classroom raftarium_course raftarium_ctl raftarium_exercise
   raftarium_laboratory raftarium_lesson raftarium_manual raftarium_page raftarium_schedule raftarium_vnc raftarium_yaml raftariumctl)
 
 # std::holds_alternative of libstdc++ 12 finds a type's index with a loop. For a variant as large as a telemetry event, Clang would
