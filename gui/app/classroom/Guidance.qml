@@ -77,7 +77,8 @@ Item {
         id: page
         sourceComponent: GlossaryPage {
             objectName: "glossary"
-            lessons: visible && root.lessons ? Array.from(root.lessons.catalog.lessons) : []  // their files are read when they are wanted
+            // Reading this list parses the lessons.
+            lessons: visible && root.lessons ? Array.from(root.lessons.catalog.lessons) : []
             onLessonAsked: name => root.courseItemRequested(CourseCatalog.Lesson, name)
         }
     }

@@ -145,7 +145,8 @@ FocusScope {
             sourceComponent: OfflineScreen {
                 source: root.source
                 navigator: workspaceNavigator
-                replaying: root.source.state === OfflineSource.Canceled && (root.session.links.outcomes?.loading ?? false)
+                replaying: root.source.state === OfflineSource.Canceled
+                           && (root.session.links.outcomes?.loading ?? false)
                 onOpenRequested: root.openRequested()
                 onRestoreRequested: root.opener.restoreSnapshot(root.source.path)
             }
