@@ -192,6 +192,10 @@ private slots:
         AWAIT(appendOfWrite().endNs != 0 && showsEverything(session));
         const observe::TimeNs momentNs = session.player()->atNs();
         const telemetry::MessageKey append = appendOfWrite().message.key;
+        const auto leadersLastIndex = [&session, id = session.roster()->idOf(leader)] {
+            return session.history().live().node(id)->log.lastIndex;
+        };
+        const std::uint64_t writeIndex = leadersLastIndex();
 
         // The new member waits for the clock, and blocks neither Step nor a rewind.
         QVERIFY(user.click("clusterMenuButton"));
@@ -239,10 +243,15 @@ private slots:
         AWAIT(session.rewind()->past().branches.size() == branches + 1 && showsEverything(session));
 
         // After a rewind into that change, nobody is waiting for its result, but its failure is still shown.
-        QVERIFY(apply(control::StepClock{}));
+        // Another thread hands the change to the supervisor, so it may arrive only after the first steps.
+        while (leadersLastIndex() == writeIndex) {
+            QVERIFY(apply(control::StepClock{}));
+            AWAIT(showsEverything(session));
+        }
         const observe::TimeNs changingNs = session.clusterNow();
         QVERIFY(apply(control::StepClock{}) && cluster.rewind({changingNs}).ok());
         AWAIT(!session.actions()->busy() && session.rewind()->past().branches.size() == branches + 2);
+        AWAIT(notices.contains("Another program has rewound the cluster."));
         for (const QString& node : session.roster()->names()) QVERIFY(apply(control::KillNode{node.toStdString()}));
         QVERIFY(apply(control::SetClockSpeed{4}) && apply(control::RunClock{}));
         AWAIT(errors.join(' ').startsWith("The membership change failed: "));
