@@ -20,8 +20,9 @@ command -v mmdebstrap >/dev/null || fail "mmdebstrap is missing; run apt-get ins
 # shellcheck source=/dev/null
 . /etc/os-release
 suite=${2:-$VERSION_CODENAME}
-# shellcheck disable=SC2016
-archive=$(apt-get indextargets --format '$(REPO_URI)' "Origin: ${ID^}" "Label: ${ID^}" | head -n 1)
+# shellcheck source=/dev/null
+. "$(dirname "$(readlink -f "$0")")/dependencies/unpack.sh"
+archive=$(archive_of "${ID^}")
 [[ -n $archive ]] || fail "apt has no ${ID^} repository; run apt-get update"
 
 root=$(mktemp -d /var/tmp/raftarium-try-XXXXXX) log=$(mktemp)

@@ -11,8 +11,9 @@ fail() { echo "try_image: $*" >&2; exit 1; }
 packages=${1:+$(readlink -f "$1")}
 cd "$(dirname "$(readlink -f "$0")")/.."
 ./dev need test browser package image
-# shellcheck disable=SC2016
-archive=$(apt-get indextargets --format '$(REPO_URI)' "Origin: Debian" "Label: Debian" | head -n 1)
+# shellcheck source=/dev/null
+. packaging/dependencies/unpack.sh
+archive=$(archive_of Debian)
 [[ -n $archive ]] || fail "apt has no Debian repository; run apt-get update"
 
 work=$(mktemp -d /var/tmp/raftarium-image-XXXXXX)

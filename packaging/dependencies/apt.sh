@@ -97,7 +97,11 @@ apt_install() {
     say "Installing the packages above."
     # Only the downloads are shown, because they can take long.
     as_root env DEBIAN_FRONTEND=noninteractive LC_ALL=C.UTF-8 LANGUAGE= apt-get install -y -q --no-install-recommends "${available[@]%% *}" |
-      sed -nuE '/^(Need to get|Get:|Err:|Fetched)/p' >&2 || die "apt-get install failed. Fix the error above, or set RAFTARIUM_DEPS=conda."
+      sed -nuE '/^(Need to get|Get:|Err:|Fetched)/p' >&2 || {
+      [[ $mode != all ]] || die "apt-get install failed. Fix the error above, or set RAFTARIUM_DEPS=conda."
+      apt_error="apt-get install failed"
+      return 1
+    }
   fi
   ((${#unavailable[@]} == 0))
 }

@@ -17,17 +17,25 @@ unpack_packages() {
   return "$status"
 }
 
-# Prints the address of the Debian archive that apt uses, or nothing if it uses none.
-debian_archive() {
-  # shellcheck disable=SC2016
-  apt-get indextargets --no-release-info --format '$(REPO_URI) $(RELEASE) $(COMPONENT)' 2>/dev/null |
-    awk '$1 ~ /\/debian(\.list)?\/?$/ && $2 !~ /[-\/]/ && $3 == "main" && !found++ { print $1 }'
+# Prints the address of a distribution's archive, or nothing if apt does not use it: archive_of Debian
+# Before the first "apt-get update", only the address itself shows which distribution it serves.
+# shellcheck disable=SC2016
+archive_of() {
+  {
+    apt-get indextargets --format '$(REPO_URI)' "Origin: $1" "Label: $1"
+    apt-get indextargets --no-release-info --format '$(REPO_URI) $(RELEASE) $(COMPONENT)' |
+      awk -v name="${1,}" '$1 ~ "/" name "([.]list)?/?$" && $2 !~ /[-\/]/ && $3 == "main" { print $1 }'
+  } 2>/dev/null | sed -n 1p
 }
+
+# A download that failed is repeated at most once a day, so that working offline does not wait for timeouts.
+failed_today() { [[ -z ${CI:-} && -n $(find "$1/attempted" -mtime -1 2>/dev/null) ]]; }
+record_failure() { mkdir -p "$1"; touch "$1/attempted"; }
 
 # Unpacks packages of another Debian release: unpack_from_suite SUITE FOLDER PACKAGE...
 unpack_from_suite() {
   local archive work status=0
-  archive=$(debian_archive)
+  archive=$(archive_of Debian)
   [[ -n $archive ]] || return 1
   work=$(mktemp -d)
   mkdir -p "$work"/{lists/partial,archives/partial,parts}
@@ -54,9 +62,11 @@ find_etcd() {
     fi
   done < <(echo "$unpacked/usr/bin/etcd"; type -aP etcd)
   has_apt || return 1
+  ! failed_today "$unpacked" || { say "Downloading etcd $1 failed earlier. To try again now, delete build/etcd-$1."; return 1; }
   { [[ $(apt_candidates etcd-server) == "etcd-server $1."* ]] && unpack_packages "$unpacked" "${packages[@]}" >&2; } ||
-    unpack_from_suite "$2" "$unpacked" "${packages[@]}" >&2 || return 1
-  has_etcd "$unpacked/usr/bin" "$1" && echo "$unpacked/usr/bin"
+    unpack_from_suite "$2" "$unpacked" "${packages[@]}" >&2 || true
+  has_etcd "$unpacked/usr/bin" "$1" || { record_failure "$unpacked"; return 1; }
+  echo "$unpacked/usr/bin"
 }
 
 # Tests and benchmarks run real etcd 3.4 and 3.5. This exports their folders as RAFTARIUM_ETCD34 and RAFTARIUM_ETCD35.
@@ -77,14 +87,14 @@ need_etcd() {
 }
 
 # The build embeds the Kubernetes schemas if it finds them (cluster/inspect/CMakeLists.txt). They are optional, so a failed
-# download is not an error, and is retried at most once a day.
+# download is not an error.
 need_kubernetes_schemas() {
   local folder=build/kubernetes-schemas packages=(golang-k8s-api-dev golang-k8s-apimachinery-dev) root
   for root in "$folder" ""; do
     root+=/usr/share/gocode/src/k8s.io
     [[ -f $root/api/core/v1/generated.proto && -f $root/apimachinery/pkg/apis/meta/v1/generated.proto ]] && return 0
   done
-  [[ -z $(find "$folder/attempted" -mtime -1 2>/dev/null) ]] || return 0
+  ! failed_today "$folder" || return 0
   if has_apt; then
     say "Downloading the Kubernetes schemas (${packages[*]})."
     if { unpack_from_suite trixie "$folder" "${packages[@]}" || unpack_packages "$folder" "${packages[@]}"; } 2>/dev/null; then return 0; fi
@@ -92,6 +102,5 @@ need_kubernetes_schemas() {
   else
     say "Kubernetes values will be decoded by field number, because only apt can download their schemas."
   fi
-  mkdir -p "$folder"
-  touch "$folder/attempted"
+  record_failure "$folder"
 }

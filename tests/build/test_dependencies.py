@@ -20,7 +20,7 @@ MOCKS = {
     "dpkg-query": 'sed "s/.*/installed & $VERSION/" ~/installed',
     "dpkg": '[[ $1 == --compare-versions && $2 == new ]]',
     "apt-cache": '[[ $1 != madison ]] || echo bash; for name in "${@:4}"; do [[ $name == chromium* ]] || echo -e "$name:\\n  Candidate: $VERSION"; done',
-    "apt-get": '[[ $1 != install ]] || printf "%s\\n" "$@" >> ~/installed',
+    "apt-get": '[[ $1 != install ]] || { [[ $* != *${BROKEN:-none}* ]] && printf "%s\\n" "$@" >> ~/installed; }',
     "sudo": '[[ -z $DENIED ]] && { [[ $1 == -* ]] || "$@"; }',
     "cmake": '''case $1 in
       --preset) mkdir -p "build/$2"; touch "build/$2/build.ninja"; printf '%s\\n' "$@" | sed 's/^-D//; s/=/:PATH=/' > "build/$2/CMakeCache.txt" ;;
@@ -106,6 +106,12 @@ class TestDependencies(unittest.TestCase):
             self.assertIn(error, system.output)
             self.assertNotIn("conda", system.calls)
 
+    def test_only_a_required_package_stops_the_build(self) -> None:
+        for broken, expected in (("clang", "system"), ("cmake", "none")):
+            system = System(self, *APT, "sudo", BROKEN=broken)
+            self.assertEqual(system.build(), expected, system.output)
+            self.assertIn("apt-get install failed", system.output)
+
     def test_switching(self) -> None:
         system = System(self, "conda", HAS_LIBRARIES="1")
         for choice in ("system", "conda", "system"):
@@ -141,7 +147,7 @@ class TestDependencies(unittest.TestCase):
         self.assertEqual({group for group, name in PACKAGES if name in installed}, {"build", "run", "test", "browser"})
         self.assertNotIn("etcd-server", installed)
         self.assertEqual(system.dev("test"), 0, system.output)
-        self.assertNotIn("sudo", system.calls)
+        self.assertNotRegex(system.calls, "sudo|apt-get")
 
 
 if __name__ == "__main__":
