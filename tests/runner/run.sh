@@ -11,16 +11,15 @@ mkdir -p "$build/Testing"
 rm -f "$times"
 
 # Most tests run the etcd on the PATH, which must be 3.4 or 3.5. To hide any other, its folder is replaced by links to the rest of it.
-links=$PWD/$build/Testing/path
-rm -rf "$links"
+links=$(mktemp -d "$PWD/$build/Testing/path-XXXXXX")
+trap 'rm -rf "$links"' EXIT
 for folder in "${RAFTARIUM_ETCD34:-}" "${RAFTARIUM_ETCD35:-}"; do
   [[ -x $folder/etcd ]] || continue
-  mkdir "$links"
   ln -s "$folder"/etcd* "$links"
   PATH=$links:$PATH
   break
 done
-if [[ ! -d $links ]]; then
+if [[ ! -x $links/etcd ]]; then
   IFS=: read -ra folders <<<"$PATH"
   for i in "${!folders[@]}"; do
     [[ -x ${folders[i]}/etcd || -x ${folders[i]}/etcdctl ]] || continue
