@@ -38,6 +38,14 @@ bool equalsAnyCase(std::string_view one, std::string_view other) {
     return boost::beast::iequals({one.data(), one.size()}, {other.data(), other.size()});
 }
 
+// Returns the status with which etcd rejects the request's transfer coding, or 0 if the coding is supported.
+int codingError(const http::request_header<>& header) {
+    const std::string_view coding = toView(header[http::field::transfer_encoding]);
+    if (coding.empty()) return 0;
+    if (!equalsAnyCase(coding, "chunked")) return 501;
+    return header.version() == 11 ? 0 : 400;
+}
+
 // The line with a chunk's size is complete, but not a quoted text in it. Beast waits for its end beyond the line, and
 // counts the chunk again each time that it looks.
 bool hasOpenQuote(std::string_view input) {
@@ -240,11 +248,8 @@ bool Http1Session::readMore() {
         }
     }
     // takeHeader() rejects these with etcd's response. Only recent versions of Beast notice them first.
-    const std::string_view coding = error == http::error::bad_transfer_encoding && m_arriving == nullptr
-                                        ? toView(parser.get()[http::field::transfer_encoding])
-                                        : "";
     const bool hasUnsupportedCoding =
-        !coding.empty() && (!equalsAnyCase(coding, "chunked") || parser.get().version() != 11);
+        error == http::error::bad_transfer_encoding && m_arriving == nullptr && codingError(parser.get()) != 0;
     if (error == http::error::header_limit) {
         refuse(431, "431 Request Header Fields Too Large");
     } else if (error == http::error::body_limit || error == http::error::buffer_overflow) {
@@ -304,7 +309,6 @@ bool Http1Session::takeHeader() {
     m_arriving->http11 = message.version() == 11;
     m_arriving->keepAlive = parser.keep_alive();
 
-    const std::string_view encoding = request.header("transfer-encoding");
     const std::string_view expect = request.header("expect");
     const bool absolute =
         equalsAnyCase(request.target.substr(0, 7), "http://") || equalsAnyCase(request.target.substr(0, 8), "https://");
@@ -312,10 +316,8 @@ bool Http1Session::takeHeader() {
         refuse(400, "400 Bad Request: missing required Host header");
     } else if (hosts > 1 || !(request.target.starts_with('/') || request.target == "*" || absolute)) {
         refuse(400, "400 Bad Request");
-    } else if (!encoding.empty() && !equalsAnyCase(encoding, "chunked")) {
-        refuse(501, "Unsupported transfer encoding");
-    } else if (!encoding.empty() && !m_arriving->http11) {
-        refuse(400, "400 Bad Request");
+    } else if (const int status = codingError(message); status != 0) {
+        refuse(status, status == 501 ? "Unsupported transfer encoding" : "400 Bad Request");
     } else if (!expect.empty() && !equalsAnyCase(expect, "100-continue")) {
         refuse(417, "");
     } else {
