@@ -106,6 +106,14 @@ Error makeError(ApiError error) {
 }
 
 ApiError apiErrorNamed(std::string_view text) {
+    // The Maintenance service of etcd 3.4 and 3.5 returns these internal errors as they are, with the code Unknown.
+    static constexpr std::pair<std::string_view, ApiError> kInternal[] = {
+        {"auth: permission denied", ApiError::permissionDenied},
+        {"auth: user name is empty", ApiError::userEmpty},
+        {"auth: user not found", ApiError::userNotFound},
+        {"auth: invalid auth token", ApiError::invalidAuthToken}};
+    for (const auto& [internal, error] : kInternal)
+        if (text == internal) return error;
     const auto row = std::find_if(kRows.begin() + 1, kRows.end(), [text](const Row& one) {
         return text.ends_with(one.text) && (text.size() == one.text.size() || text.starts_with("rpc error: "));
     });

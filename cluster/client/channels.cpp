@@ -252,7 +252,7 @@ base::Error errorOf(const grpc::Status& status, const std::string& where) {
     if (error.text.empty()) error.text = "gRPC status " + std::to_string(status.error_code()) + " without a message";
     // Errors of etcd's API are complete; errors of the connection need the endpoint.
     if (error.text.rfind("etcdserver:", 0) != 0) error.text = where + ": " + error.text;
-    const base::ApiError refusal = base::apiErrorNamed(error.text);
+    const base::ApiError refusal = base::apiErrorNamed(status.error_message());
     error.api = static_cast<int>(refusal);
     error.said = refusalInWords(refusal);
     return error;
@@ -335,12 +335,12 @@ bool Endpoints::isOwnCluster(std::size_t index, std::int64_t timeoutMs, const st
     if (!m_group || m_group->clusterId() == 0) return true;
     if (const Server known = m_servers[index]; known != Server::unchecked) return known == Server::ownCluster;
     const auto& channel = m_endpoints[index].channel;
-    Session anonymous({}, false, m_group);
+    Session anonymous = Session::anonymous(m_group);
     const auto run = [&](const PreparedCall& call) {
         return anonymous.run(channel, std::max(timeoutMs, kMinIdentifyTimeoutMs), call, true, stop);
     };
     Identity identity;
-    if (!identify(channel, run, identity).ok()) return false;
+    if (!identify(channel, anonymous, run, identity).ok()) return false;
     const bool own = identity.header.clusterId == m_group->clusterId();
     m_servers[index] = own ? Server::ownCluster : Server::otherCluster;
     return own;

@@ -98,18 +98,22 @@ base::Result<Response> callEtcd(Endpoints& endpoints, const ClientOptions& optio
         if (!endpoint.ok()) return first ? endpoint.error() : last;
         Response response;
         const auto stub = Service::NewStub((*endpoint)->channel);
-        const grpc::Status status = endpoints.session().run(
-            (*endpoint)->channel, tries.timeoutMs(),
-            [&](grpc::ClientContext& context) {
-                if (requiresLeader) Session::requireLeader(context);
-                if (options.background) context.AddMetadata(telemetry::kBackgroundMetadata, "true");
-                if (options.requestKey != 0)
-                    context.AddMetadata(telemetry::kRequestKeyMetadata, std::to_string(options.requestKey));
-                if (options.onSend) options.onSend();
-                const std::stop_callback cancel(options.stop, [&context] { context.TryCancel(); });
-                return (*stub.*method)(&context, request, &response);
-            },
-            kAnybodyMayAsk<Request>, &stopped, clock);
+        const auto send = [&] {
+            return endpoints.session().run(
+                (*endpoint)->channel, tries.timeoutMs(),
+                [&](grpc::ClientContext& context) {
+                    if (requiresLeader) Session::requireLeader(context);
+                    if (options.background) context.AddMetadata(telemetry::kBackgroundMetadata, "true");
+                    if (options.requestKey != 0)
+                        context.AddMetadata(telemetry::kRequestKeyMetadata, std::to_string(options.requestKey));
+                    if (options.onSend) options.onSend();
+                    const std::stop_callback cancel(options.stop, [&context] { context.TryCancel(); });
+                    return (*stub.*method)(&context, request, &response);
+                },
+                kAnybodyMayAsk<Request>, &stopped, clock);
+        };
+        const bool isRemoteRead = options.background && endpoints.group() && retry != Retry::writes;
+        const grpc::Status status = isRemoteRead ? endpoints.session().unlessDenied(callName(request), send) : send();
         if constexpr (requires { response.header().cluster_id(); }) {
             // A proxy may forward each request on one connection to a different server.
             if (status.ok() && endpoints.group() && endpoints.group()->isOtherCluster(response.header().cluster_id()))

@@ -7,6 +7,7 @@
 #include "cluster/client/etcd_client.h"
 #include "cluster/client/etcd_connection.h"
 #include "cluster/client/watch_progress.h"
+#include "cluster/telemetry/app_watch.h"
 #include "proto/etcd/rpc.grpc.pb.h"
 
 #include <grpcpp/client_context.h>
@@ -16,6 +17,7 @@
 #include <chrono>
 #include <condition_variable>
 #include <mutex>
+#include <optional>
 #include <thread>
 #include <utility>
 
@@ -78,7 +80,7 @@ public:
                 if (!retries || reason.code != base::Errc::unavailable) break;
                 continue;
             }
-            const End end = follow(**endpoint);
+            const End end = followUnlessDenied(**endpoint);
             reason = end.error;
             if (end.final) break;
             if (!m_stop && m_options.onConnection) m_options.onConnection(false);
@@ -126,6 +128,19 @@ private:
         const std::lock_guard lock(m_mutex);
         m_stream = stream;
         askForProgress();
+    }
+
+    End followUnlessDenied(const Endpoint& endpoint) {
+        if (!telemetry::isInternalWatch(m_options.watchId)) return follow(endpoint);
+        pb::WatchCreateRequest request;
+        request.set_key(m_key);
+        request.set_range_end(m_options.rangeEnd);
+        std::optional<End> end;
+        const grpc::Status status = m_endpoints->session().unlessDenied(callName(request), [&] {
+            end = follow(endpoint);
+            return end->final ? grpc::Status(grpc::StatusCode::ABORTED, end->error.text) : grpc::Status::OK;
+        });
+        return end.value_or(End{true, {base::Errc::aborted, status.error_message()}});
     }
 
     // Reads until the stream breaks (not final) or the watch has ended.

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 #include "cluster/base/api_error.h"
+#include "cluster/client/denial.h"
 #include "cluster/client/etcd_connection.h"
 #include "cluster/client/identify_internal.h"
 #include "cluster/telemetry/app_watch.h"
@@ -10,13 +11,6 @@
 namespace raftarium::client {
 
 namespace pb = etcdserverpb;
-
-bool isAccessDenied(const grpc::Status& status) {
-    using base::ApiError;
-    const ApiError error = base::apiErrorNamed(status.error_message());
-    return error == ApiError::userEmpty || error == ApiError::permissionDenied || error == ApiError::authFailed ||
-           error == ApiError::userNotFound || error == ApiError::invalidAuthToken;
-}
 
 grpc::Status requestStatus(const std::shared_ptr<grpc::Channel>& channel, grpc::ClientContext& context, Identity& out) {
     pb::StatusResponse response;
@@ -44,9 +38,12 @@ grpc::Status identifyByWatch(const std::shared_ptr<grpc::Channel>& channel, cons
     });
 }
 
-grpc::Status identify(const std::shared_ptr<grpc::Channel>& channel, const CallRunner& run, Identity& out) {
-    const grpc::Status status = run([&](grpc::ClientContext& context) { return requestStatus(channel, context, out); });
-    return isAccessDenied(status) ? identifyByWatch(channel, run, out) : status;
+grpc::Status identify(const std::shared_ptr<grpc::Channel>& channel, Session& anonymous, const CallRunner& run,
+                      Identity& out) {
+    const grpc::Status status = anonymous.unlessDenied(callName(pb::StatusRequest()), [&] {
+        return run([&](grpc::ClientContext& context) { return requestStatus(channel, context, out); });
+    });
+    return isDenial(base::apiErrorNamed(status.error_message())) ? identifyByWatch(channel, run, out) : status;
 }
 
 }  // namespace raftarium::client

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/client/etcd_types.h"
+#include "cluster/client/session_internal.h"
 
 #include <grpcpp/channel.h>
 #include <grpcpp/client_context.h>
@@ -28,15 +29,13 @@ using CallRunner = std::function<grpc::Status(const PreparedCall&)>;
 
 // Tries Status first. Newer versions of etcd reject an anonymous Status request if authentication is enabled, so this
 // then falls back to identifyByWatch().
-grpc::Status identify(const std::shared_ptr<grpc::Channel>& channel, const CallRunner& run, Identity& out);
+grpc::Status identify(const std::shared_ptr<grpc::Channel>& channel, Session& anonymous, const CallRunner& run,
+                      Identity& out);
 
 // Requests a watch and cancels it. The response names the member and its cluster even if the watch is rejected.
 grpc::Status identifyByWatch(const std::shared_ptr<grpc::Channel>& channel, const CallRunner& run, Identity& out);
 
 // Makes a Status request with the given context.
 grpc::Status requestStatus(const std::shared_ptr<grpc::Channel>& channel, grpc::ClientContext& context, Identity& out);
-
-// Returns whether the request failed because of who sent it.
-bool isAccessDenied(const grpc::Status& status);
 
 }  // namespace raftarium::client

@@ -3,6 +3,7 @@
 
 #include "cluster/client/member_probe.h"
 
+#include "cluster/client/denial.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/client/etcd_connection.h"
 #include "cluster/client/identify_internal.h"
@@ -24,37 +25,40 @@ class GrpcMemberProbe final : public MemberProbe {
 public:
     GrpcMemberProbe(Endpoint endpoint, const Credentials& credentials, const std::shared_ptr<ClientGroup>& group)
         : m_endpoint(std::move(endpoint)),
+          m_prefix(credentials.keyPrefix),
           m_range(readableRange(credentials)),
           m_group(group),
           m_session(credentials, true, group),
-          m_anonymous({}, false, group) {}
+          m_anonymous(Session::anonymous(group)) {}
 
     base::Result<MemberSample> identify() override {
         if (auto connected = connect(); !connected) return connected.error();
         Identity identity;
-        const grpc::Status status = m_statusNeedsUser ? identifyByWatch(m_endpoint.channel, anonymous(), identity)
-                                                      : client::identify(m_endpoint.channel, anonymous(), identity);
-        if (status.ok() && !identity.status) m_statusNeedsUser = true;
+        const grpc::Status status = client::identify(m_endpoint.channel, m_anonymous, anonymous(), identity);
+        m_statusNeedsUser = status.ok() && !identity.status;
         return accept(status, std::move(identity));
     }
 
     base::Result<MemberSample> poll() override {
-        if (!m_statusNeedsUser || m_statusDenied || !isVerified()) {
+        if (!m_statusNeedsUser || !isVerified()) {
             auto sample = identify();
-            if (!sample || sample->status || m_statusDenied) return sample;
+            if (!sample || sample->status) return sample;
         }
         Identity identity;
-        const grpc::Status status = callAsUser(
-            [&](grpc::ClientContext& context) { return requestStatus(m_endpoint.channel, context, identity); });
+        grpc::Status status = callAsUser(callName(pb::StatusRequest()), [&](grpc::ClientContext& context) {
+            return requestStatus(m_endpoint.channel, context, identity);
+        });
+        // Some releases give Status only to root. The response to a read names the member too.
+        if (isDenial(base::apiErrorNamed(status.error_message())) && !m_group->isBehindProxy())
+            status = readAsUser(countRequest(m_range.first), identity.header);
         if (status.ok()) return accept(status, std::move(identity));
-        m_statusDenied = isAccessDenied(status);
         // A member without a leader cannot log anyone in, but it is still reachable.
         return identify();
     }
 
     base::Result<std::pair<Header, std::vector<MemberInfo>>> members() override {
         pb::MemberListResponse response;
-        const grpc::Status status = callAsUser([&](grpc::ClientContext& context) {
+        const grpc::Status status = callAsUser(callName(pb::MemberListRequest()), [&](grpc::ClientContext& context) {
             return pb::Cluster::NewStub(m_endpoint.channel)->MemberList(&context, pb::MemberListRequest(), &response);
         });
         if (!status.ok()) return errorOf(status, m_endpoint.target);
@@ -70,8 +74,10 @@ public:
     base::Status checkKeyAccess() override {
         // Without a token, etcd would take the user from the client certificate.
         grpc::Status status = isVerified() ? m_session.begin(m_endpoint.channel, kProbeTimeoutMs) : grpc::Status::OK;
-        if (status.ok())
-            status = callAsUser([this](grpc::ClientContext& context) { return countKeys(context, m_range.second); });
+        // To count the whole range, etcd would walk its index of all those keys, so only the two ends are tried.
+        Header header;
+        if (status.ok()) status = readAsUser(countRequest(m_range.first), header);
+        if (status.ok()) status = readAsUser(countRequest(m_prefix + "\xff\xff", m_range.second), header);
         return status.ok() ? base::Status() : base::Status(errorOf(status, m_endpoint.target));
     }
 
@@ -79,10 +85,13 @@ public:
         const std::string token = m_session.validToken();
         if (token.empty() || !isVerified()) return;
         // An expired token is not renewed here, because a login is only worth its log entry for a real request.
-        const grpc::Status status = anonymous()([&](grpc::ClientContext& context) {
+        const pb::RangeRequest request = countRequest(m_range.first);
+        const PreparedCall call = [&](grpc::ClientContext& context) {
             Session::add(context, token);
-            return countKeys(context, {});
-        });
+            Header header;
+            return read(context, request, header);
+        };
+        const grpc::Status status = m_session.unlessDenied(callName(request), [&] { return anonymous()(call); });
         if (m_session.mayRepeat(status.error_message())) m_session.discard(token);
     }
 
@@ -100,7 +109,6 @@ private:
 
     base::Status connect() {
         if (isVerified()) return {};
-        m_statusNeedsUser = m_statusDenied = false;
         const auto deadline = std::chrono::system_clock::now() + std::chrono::milliseconds(kProbeTimeoutMs);
         if (awaitConnected(*m_endpoint.channel, deadline, &m_canceled)) return {};
         const bool silent = m_canceled || m_endpoint.channel->GetState(false) != GRPC_CHANNEL_TRANSIENT_FAILURE;
@@ -121,24 +129,33 @@ private:
         return MemberSample{identity.header, std::move(identity.status)};
     }
 
-    grpc::Status countKeys(grpc::ClientContext& context, const std::string& rangeEnd) const {
-        pb::RangeRequest request;
-        request.set_key(m_range.first);
-        request.set_range_end(rangeEnd);
-        request.set_serializable(true);
-        request.set_count_only(true);
+    static pb::RangeRequest countRequest(const std::string& key, const std::string& rangeEnd = {}) {
+        RangeOptions options;
+        options.rangeEnd = rangeEnd;
+        options.serializable = options.countOnly = true;
+        return rangeRequestOf(key, options);
+    }
+
+    grpc::Status read(grpc::ClientContext& context, const pb::RangeRequest& request, Header& header) const {
         context.AddMetadata(telemetry::kBackgroundMetadata, "true");
         pb::RangeResponse response;
-        return pb::KV::NewStub(m_endpoint.channel)->Range(&context, request, &response);
+        grpc::Status status = pb::KV::NewStub(m_endpoint.channel)->Range(&context, request, &response);
+        header = headerOf(response.header());
+        return status;
+    }
+
+    grpc::Status readAsUser(const pb::RangeRequest& request, Header& header) {
+        return callAsUser(callName(request),
+                          [&](grpc::ClientContext& context) { return read(context, request, header); });
     }
 
     CallRunner anonymous() {
         return [this](const PreparedCall& call) { return runCancelable(m_anonymous, call); };
     }
 
-    grpc::Status callAsUser(const PreparedCall& call) {
+    grpc::Status callAsUser(const std::string& name, const PreparedCall& call) {
         if (!isVerified()) return {grpc::StatusCode::UNAVAILABLE, "the connection was lost"};
-        return runCancelable(m_session, call);
+        return m_session.unlessDenied(name, [&] { return runCancelable(m_session, call); });
     }
 
     // The session logs in only if the server rejects the call without a token.
@@ -159,11 +176,12 @@ private:
     }
 
     const Endpoint m_endpoint;
+    const std::string m_prefix;
     const std::pair<std::string, std::string> m_range;
     const std::shared_ptr<ClientGroup> m_group;
     Session m_session, m_anonymous;
-    // These three describe the current connection.
-    bool m_verified = false, m_statusNeedsUser = false, m_statusDenied = false;
+    // These two describe the current connection.
+    bool m_verified = false, m_statusNeedsUser = false;
     std::atomic<bool> m_canceled = false;
     std::mutex m_mutex;
     grpc::ClientContext* m_context = nullptr;  // of the running call; guarded by m_mutex

@@ -40,7 +40,7 @@ public:
     // The following calls fail unless the last identify() or poll() has succeeded on the current connection.
     // Returns this member's own list, so it needs no leader. The list of a gRPC proxy is empty.
     virtual base::Result<std::pair<Header, std::vector<MemberInfo>>> members() = 0;
-    // Logs in if necessary, and fails unless the user may read all keys with Credentials::keyPrefix.
+    // Logs in if necessary, and fails unless the user may read both ends of readableRange().
     virtual base::Status checkKeyAccess() = 0;
     // Uses the group's token, if there is one. Each member expires a token that it has not seen for a while.
     virtual void keepTokenAlive() = 0;

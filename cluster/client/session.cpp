@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
+#include "cluster/client/denial.h"
 #include "cluster/client/session_internal.h"
 #include "proto/etcd/rpc.grpc.pb.h"
 
@@ -28,8 +29,23 @@ std::shared_ptr<const base::Text> refusalInWords(base::ApiError refusal) {
 }
 
 Session::Session(const Credentials& credentials, bool several, std::shared_ptr<ClientGroup> group)
-    : m_user(credentials.user), m_password(credentials.password), m_several(several), m_group(std::move(group)) {
-    if (m_group && given()) m_token = m_group->shareToken(credentials, m_token);
+    : m_user(credentials.user),
+      m_password(credentials.password),
+      m_several(several),
+      m_isReadOnly(credentials.readOnly),
+      m_group(std::move(group)) {
+    if (m_group) m_token = m_group->shareToken(credentials, m_token);
+}
+
+grpc::Status Session::unlessDenied(const std::string& name, const std::function<grpc::Status()>& call) {
+    if (!m_group || !m_isReadOnly) return call();
+    std::unique_lock lock(m_token->mutex);
+    if (const auto known = m_token->denials.find(name); known != m_token->denials.end()) return known->second;
+    lock.unlock();
+    grpc::Status status = call();
+    lock.lock();
+    if (isDenial(base::apiErrorNamed(status.error_message()))) m_token->denials.emplace(name, status);
+    return status;
 }
 
 void Session::awaitTurn(const std::atomic<bool>* stop) const {

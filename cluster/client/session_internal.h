@@ -17,6 +17,8 @@
 
 #include <atomic>
 #include <cstdint>
+#include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -28,12 +30,25 @@ namespace raftarium::client {
 // it is none of them.
 std::shared_ptr<const base::Text> refusalInWords(base::ApiError refusal);
 
+// Returns the same name for requests that need the same permission.
+template <typename Request>
+std::string callName(const Request& request) {
+    std::string name(request.GetTypeName());
+    if constexpr (requires { request.range_end(); })
+        return name + std::to_string(request.key().size()) + ' ' + request.key() + request.range_end();
+    else if constexpr (requires { request.revision(); })
+        return name;
+    else
+        return name + request.SerializeAsString();
+}
+
 // The sessions of one ClientGroup share this if they have the same user.
 struct AuthToken {
     std::mutex renewing;  // held during a login, because one login is enough for all who wait
     std::mutex mutex;     // guards the following fields
     std::string value;
     bool requested = false;
+    std::map<std::string, grpc::Status> denials;  // by call; see Session::unlessDenied()
 };
 
 // Any thread. Without a name or without a password nobody is asked, and calls go without a token.
@@ -42,6 +57,13 @@ public:
     // `several`: there are other endpoints to ask. Then a member without a leader, which can give no token, refuses at
     // once. With a `group`, the session uses the group's token and keeps to its rate limit.
     explicit Session(const Credentials& credentials, bool several = false, std::shared_ptr<ClientGroup> group = {});
+
+    // This session sends neither a password nor a token.
+    static Session anonymous(std::shared_ptr<ClientGroup> group) {
+        Credentials credentials;
+        credentials.readOnly = true;
+        return Session(credentials, false, std::move(group));
+    }
 
     // Waits until the rate limit allows another request, or until `stop` is set. run() does this itself.
     void awaitTurn(const std::atomic<bool>* stop = nullptr) const;
@@ -82,6 +104,10 @@ public:
         }
     }
 
+    // etcd counts and logs each denial, and many of them raise an alert. So a read-only group sends a denied call only
+    // once for each login, and then repeats the response by itself. `name` comes from callName().
+    grpc::Status unlessDenied(const std::string& name, const std::function<grpc::Status()>& call);
+
     // Runs `call` with a time limit that follows `clock`.
     template <typename Call>
     static grpc::Status callWithin(grpc::ClientContext& context, std::int64_t timeoutMs,
@@ -104,7 +130,7 @@ private:
     grpc::Status authenticate(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs);
 
     const std::string m_user, m_password;
-    const bool m_several;
+    const bool m_several, m_isReadOnly;
     const std::shared_ptr<ClientGroup> m_group;
     std::shared_ptr<AuthToken> m_token = std::make_shared<AuthToken>();
 };

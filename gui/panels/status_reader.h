@@ -5,6 +5,7 @@
 // access is not asked again until the credentials change. Use it on one thread at a time.
 #pragma once
 
+#include "cluster/client/denial.h"
 #include "cluster/client/etcd_client.h"
 #include "gui/session/models/node_knowledge.h"
 
@@ -25,7 +26,7 @@ public:
         }
         if (!connection.access) return connection.access.error();
         auto status = connection.client->status();
-        if (!status && isAccessError(status.error())) connection.access = status.error();
+        if (!status && client::isDenial(status.error())) connection.access = status.error();
         return status;
     }
 

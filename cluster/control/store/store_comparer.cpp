@@ -4,6 +4,7 @@
 #include "cluster/control/store/store_comparer.h"
 
 #include "cluster/base/api_error.h"
+#include "cluster/client/denial.h"
 
 #include <algorithm>
 #include <functional>
@@ -121,10 +122,7 @@ private:
     bool isFrom(const NodeSpec& node, const base::Result<Response>& response) {
         if (response && response->header.memberId == node.id) return true;
         m_failed = true;
-        if (response) return false;
-        for (const auto error :
-             {base::ApiError::userEmpty, base::ApiError::permissionDenied, base::ApiError::authFailed})
-            if (base::isApiError(response.error(), error)) m_report.denied = true;
+        if (!response && client::isDenial(response.error())) m_report.denied = true;
         return false;
     }
 

@@ -3,6 +3,7 @@
 
 #include "gui/panels/storage/store_poll.h"
 
+#include "cluster/client/denial.h"
 #include "cluster/client/etcd_client.h"
 #include "gui/panels/status_reader.h"
 #include "gui/session/models/node_knowledge.h"
@@ -80,7 +81,7 @@ struct StorePoller::Clients {
                 out.figures.quota = static_cast<std::uint64_t>(std::max<std::int64_t>(status->dbSizeQuota, 0));
                 out.figures.revision = status->header.revision;
             } else {
-                out.denied = isAccessError(status.error());
+                out.denied = client::isDenial(status.error());
                 out.figures.size = out.figures.sizeInUse = out.denied ? 0 : storeFileBytes(member);
                 out.silent = out.figures.size > 0;
                 if (!out.silent) out.error = say(status.error());

@@ -4,6 +4,7 @@
 #include "gui/panels/watches/lease_poll.h"
 
 #include "cluster/base/api_error.h"
+#include "cluster/client/denial.h"
 #include "gui/session/models/node_knowledge.h"
 
 #include <algorithm>
@@ -26,7 +27,7 @@ LeasePoll pollLeases(client::EtcdClient& client, const LeaseQuery& query) {
     for (std::size_t i = poll.first; i < std::min(ids.size(), poll.first + query.count); ++i) {
         bool keys = !poll.keysDenied && (query.allKeys || ids[i] == query.selected);
         auto lease = client.leaseTimeToLive(ids[i], keys);
-        if (!lease && keys && isAccessError(lease.error())) {
+        if (!lease && keys && client::isDenial(lease.error())) {
             poll.keysDenied = true;
             keys = false;
             lease = client.leaseTimeToLive(ids[i], keys);

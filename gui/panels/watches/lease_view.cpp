@@ -4,6 +4,7 @@
 #include "gui/panels/watches/lease_view.h"
 
 #include "cluster/base/lease_id.h"
+#include "cluster/client/denial.h"
 #include "cluster/observe/store_events.h"
 #include "gui/session/models/node_knowledge.h"
 #include "gui/session/models/text/byte_text.h"
@@ -171,7 +172,7 @@ QString LeaseView::whyUnknown() const {
 
 QString LeaseView::error() const { return m_foreign && m_poll.error ? say(*m_poll.error) : QString(); }
 
-bool LeaseView::denied() const { return m_poll.error && isAccessError(*m_poll.error); }
+bool LeaseView::denied() const { return m_poll.error && client::isDenial(*m_poll.error); }
 
 bool LeaseView::keysDenied() const {
     const auto selected = base::parseAnyLeaseId(m_chosen.toStdString());

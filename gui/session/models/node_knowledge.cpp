@@ -29,10 +29,4 @@ std::vector<Roster::Endpoint> endpointsToPoll(const Roster& roster, const observ
     return endpoints;
 }
 
-bool isAccessError(const base::Error& error) {
-    const base::ApiError kind = base::apiErrorOf(error);
-    return kind == base::ApiError::permissionDenied || kind == base::ApiError::userEmpty ||
-           kind == base::ApiError::authFailed;
-}
-
 }  // namespace raftarium::gui

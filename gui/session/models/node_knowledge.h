@@ -21,7 +21,4 @@ bool providesFacet(const Roster& roster, const observe::ClusterState& state, obs
 // Returns all endpoints, with an empty address for each member that is unreachable in `live`.
 std::vector<Roster::Endpoint> endpointsToPoll(const Roster& roster, const observe::ClusterState& live);
 
-// Returns whether the same request will keep failing until the user or the user's permissions change.
-bool isAccessError(const base::Error& error);
-
 }  // namespace raftarium::gui

@@ -6,6 +6,7 @@
 #include "cluster/base/api_error.h"
 #include "cluster/base/lease_id.h"
 #include "cluster/client/changes.h"
+#include "cluster/client/denial.h"
 #include "cluster/inspect/history/doubt_text.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"
@@ -223,7 +224,7 @@ void KeyHistory::refresh() {
             const bool again = std::exchange(m_again, false);
             if (ticket.expired()) return refresh();
             if (reload) m_searching = false;
-            m_accessDenied = !answer.past && isAccessError(answer.past.error());
+            m_accessDenied = !answer.past && client::isDenial(answer.past.error());
             if (again && answer.past) m_soon.start();
             if (!answer.past) {
                 m_error = say(answer.past.error());

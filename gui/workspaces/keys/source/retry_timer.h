@@ -4,21 +4,12 @@
 // RetryTimer schedules another attempt after an error, and waits longer each time while the errors continue.
 #pragma once
 
-#include "cluster/base/api_error.h"
-
 #include <QElapsedTimer>
 #include <QTimer>
 
 #include <algorithm>
 
 namespace raftarium::gui {
-
-// Returns true if the server rejected the user. Repeating the request would not help.
-inline bool isAccessError(const base::Error& error) {
-    using base::ApiError;
-    return isApiError(error, ApiError::permissionDenied) || isApiError(error, ApiError::userEmpty) ||
-           isApiError(error, ApiError::authFailed);
-}
 
 class RetryTimer : public QTimer {
 public:

@@ -4,6 +4,7 @@
 #include "gui/workspaces/keys/tree/key_tree.h"
 
 #include "cluster/base/api_error.h"
+#include "cluster/client/denial.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"
 
@@ -215,7 +216,7 @@ void KeyTree::fail(const base::Error& error, std::int64_t compactRevision) {
     m_error = say(error);
     m_compactRevision = compactRevision;
     m_denied = isApiError(error, base::ApiError::permissionDenied);
-    const bool permanent = isAccessError(error) || compactRevision != 0;
+    const bool permanent = client::isDenial(error) || compactRevision != 0;
     if (permanent) {  // else what was read last stays on the screen
         begin(prefix());
         m_shownRevision = 0;

@@ -1,0 +1,17 @@
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// These functions recognize a request that failed because of who sent it. Repeating such a request does not help.
+
+#include "cluster/base/api_error.h"
+
+namespace raftarium::client {
+
+inline bool isDenial(base::ApiError error) {
+    using enum base::ApiError;
+    return error == permissionDenied || error == userEmpty || error == userNotFound || error == authFailed;
+}
+
+inline bool isDenial(const base::Error& error) { return isDenial(base::apiErrorOf(error)); }
+
+}  // namespace raftarium::client
