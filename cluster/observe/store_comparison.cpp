@@ -54,9 +54,11 @@ Event eventWith(std::string json, TimeNs atNs) {
 base::Text reasonText(HashGap::Reason reason) {
     switch (reason) {
         case HashGap::Reason::denied:
-            return {RAFTARIUM_TEXT("Stores", "that takes the root role"), {}};
+            return {RAFTARIUM_TEXT("Stores", "hashing needs the root role"), {}};
         case HashGap::Reason::tooLarge:
-            return {RAFTARIUM_TEXT("Stores", "a database is larger than {0} MiB"), {kMaxHashedBytes >> 20}};
+            return {RAFTARIUM_TEXT("Stores", "a database has more than {0} MiB in use"), {kMaxHashedBytes >> 20}};
+        case HashGap::Reason::notRequested:
+            return {RAFTARIUM_TEXT("Stores", "a remote cluster is hashed only on request"), {}};
         case HashGap::Reason::failed:
             return {RAFTARIUM_TEXT("Stores", "a request failed or timed out"), {}};
         case HashGap::Reason::none:
@@ -139,8 +141,7 @@ std::optional<HashGap> hashGapIn(const ActionTaken& action) {
     if (!isAction(action, kCompareStoresAction)) return std::nullopt;
     const auto lists = store_comparison::numberLists(action.json);
     const std::vector<std::uint64_t>& head = lists.front();
-    if (head.size() != 1 || lists.size() != 2 ||
-        head[0] > static_cast<std::uint64_t>(HashGap::Reason::noCommonRevision))
+    if (head.size() != 1 || lists.size() != 2 || head[0] > static_cast<std::uint64_t>(HashGap::Reason::notRequested))
         return std::nullopt;
     return HashGap{static_cast<HashGap::Reason>(head[0]), lists.back()};
 }
@@ -148,7 +149,8 @@ std::optional<HashGap> hashGapIn(const ActionTaken& action) {
 base::Text hashGapText(const HashGap& gap, const ClusterState& state) {
     if (!gap.nodes.empty())
         return {RAFTARIUM_TEXT("Stores", "The data on {0} was not compared"), {captions::nameList(state, gap.nodes)}};
-    return {RAFTARIUM_TEXT("Stores", "The hashes were not compared: {0}"), {store_comparison::reasonText(gap.reason)}};
+    return {RAFTARIUM_TEXT("Stores", "The values were not compared, because {0}"),
+            {store_comparison::reasonText(gap.reason)}};
 }
 
 }  // namespace raftarium::observe

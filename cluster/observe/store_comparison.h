@@ -56,7 +56,7 @@ base::Text comparisonDetails(const StoreComparison& comparison, const ClusterSta
 // A HashGap says that the hashes of running voters could not be compared, so a wrong value would go unnoticed.
 struct HashGap {
     // Recordings store these numbers.
-    enum class Reason : std::uint8_t { none, denied, tooLarge, failed, noCommonRevision };
+    enum class Reason : std::uint8_t { none, denied, tooLarge, failed, noCommonRevision, notRequested };
 
     Reason reason = Reason::none;
     std::vector<NodeId> nodes;  // the nodes that were left out; empty if no hashes were compared at all
@@ -66,7 +66,7 @@ struct HashGap {
 // A gap lasts until the next such event. The reason `none` ends it.
 Event eventOf(const HashGap& gap, TimeNs atNs);
 std::optional<HashGap> hashGapIn(const ActionTaken& action);
-// Returns "The hashes were not compared: that takes the root role", or "The data on n2 was not compared".
+// Returns "The values were not compared, because …", or "The data on n2 was not compared".
 base::Text hashGapText(const HashGap& gap, const ClusterState& state);
 
 }  // namespace raftarium::observe

@@ -23,12 +23,9 @@ namespace {
 using Clock = std::chrono::steady_clock;
 using std::chrono::milliseconds;
 
-struct Intervals {
-    milliseconds comparison;
-    milliseconds hashPerMib;  // the larger a database is, the less often it is hashed
-};
-constexpr Intervals kLocal{milliseconds(1000), milliseconds(1000)}, kRemote{milliseconds(5000), milliseconds(10'000)};
-// etcd logs each request that it rejects.
+constexpr milliseconds kLocalInterval{1000}, kRemoteInterval{5000};
+constexpr milliseconds kHashIntervalPerMib{1000};  // the larger a database is, the less often it is hashed
+// The user of a local cluster may disable authentication again. For a remote one, the client remembers the denial.
 constexpr milliseconds kAfterDenial{60'000};
 // A node that is starting or compacting misses a comparison or two, which is no news.
 constexpr int kRoundsBeforeGap = 3;
@@ -46,8 +43,10 @@ class StoreMonitor {
 public:
     using Publish = std::function<void(const observe::Event&)>;
 
-    StoreMonitor(std::shared_ptr<Cluster> cluster, const std::vector<observe::Event>& past, Publish publish)
-        : m_cluster(std::move(cluster)), m_publish(std::move(publish)) {
+    StoreMonitor(std::shared_ptr<Cluster> cluster, const std::vector<observe::Event>& past, Publish publish,
+                 std::shared_ptr<HashRequest> hashRequest)
+        : m_cluster(std::move(cluster)), m_publish(std::move(publish)), m_hashRequest(std::move(hashRequest)) {
+        (void)m_hashRequest->take();  // it was meant for an earlier cluster
         notice(past);
         m_thread = std::jthread([this](const std::stop_token& stop) { run(stop); });
     }
@@ -65,32 +64,33 @@ private:
     void run(const std::stop_token& stop) {
         while (!stop.stop_requested() && !isRewound()) {
             const ClusterStatus cluster = m_cluster->status();
-            const Intervals& intervals = cluster.spec.joined ? kRemote : kLocal;
-            if (cluster.problem.empty()) compare(cluster, intervals, stop);
-            std::unique_lock lock(m_mutex);
-            m_wake.wait_for(lock, stop, intervals.comparison, [] { return false; });
+            const bool requested = m_hashRequest->take();
+            if (cluster.problem.empty() || requested) compare(cluster, requested, stop);
+            m_hashRequest->waitFor(cluster.spec.joined ? kRemoteInterval : kLocalInterval, stop);
         }
     }
 
-    void compare(const ClusterStatus& cluster, const Intervals& intervals, const std::stop_token& stop) {
+    void compare(const ClusterStatus& cluster, bool requested, const std::stop_token& stop) {
         if (const client::Credentials credentials = credentialsFor(cluster.spec);
             !m_probe || credentials != m_credentials) {
             m_credentials = credentials;
             m_probe = StoreProbe::create(credentials, stop);
             m_nextAt = m_nextHashAt = Clock::time_point();
+            m_hasHashed = false;
         }
-        if (Clock::now() < m_nextAt) return;
+        if (Clock::now() < m_nextAt && !requested) return;
         // A local node that has just started may have been damaged or repaired, so it is hashed without delay.
         std::vector<int> pids;
         for (const NodeStatus& node : cluster.nodes)
             if (node.process == observe::ProcessState::running) pids.push_back(node.pid);
         const bool nodesChanged = pids != std::exchange(m_pids, pids);
-        const bool hashes = (nodesChanged && !cluster.spec.joined) || Clock::now() >= m_nextHashAt;
+        const bool hashes = cluster.spec.joined ? requested : nodesChanged || Clock::now() >= m_nextHashAt;
         const std::uint64_t noticed = m_noticed;
         const StoreReport report = compareStores(cluster, *m_probe, hashes ? Hashing::ifSmall : Hashing::never);
         const std::int64_t hashedMib = report.largestBytes <= observe::kMaxHashedBytes ? report.largestBytes >> 20 : 0;
-        if (hashes) m_nextHashAt = Clock::now() + intervals.hashPerMib * hashedMib;
-        if (hashes || report.denied) m_gap = report.gap;
+        if (hashes) m_nextHashAt = Clock::now() + kHashIntervalPerMib * hashedMib;
+        if (hashes || report.denied || (!m_hasHashed && report.gap != observe::HashGap())) m_gap = report.gap;
+        m_hasHashed = m_hasHashed || hashes;
         if (report.denied) m_nextHashAt = Clock::now() + kAfterDenial;
         if (report.denied && report.largestBytes == 0) m_nextAt = m_nextHashAt;  // even Status was denied
         // A match at the old revision of a lagging node refutes nothing. Under load, the nodes are never all at the
@@ -104,6 +104,7 @@ private:
         m_findings.keepOnly(
             [&cluster](observe::NodeId id) { return std::ranges::count(cluster.spec.nodes, id, &NodeSpec::id) > 0; });
         if (report.revisions) publishIfNew(*report.revisions);
+        if (requested) return publishResult(report.hashes);
         if (report.hashes && (report.hashes->differs() || report.hashes->at >= recent)) publishIfNew(*report.hashes);
         publishGapIfNew();
     }
@@ -114,7 +115,17 @@ private:
         const bool mayPass = m_gap.reason == Reason::failed || m_gap.reason == Reason::noCommonRevision;
         if (m_gapRounds < (mayPass ? kRoundsBeforeGap : 1)) return;
         m_gapRounds = 0;
-        const observe::Event event = observe::eventOf(m_gap, m_cluster->clock()->stamp());
+        publish(m_gap);
+    }
+
+    void publishResult(const std::optional<observe::StoreComparison>& hashes) {
+        if (hashes) publish(*hashes);
+        if (!hashes && m_gap == observe::HashGap()) m_gap.reason = observe::HashGap::Reason::noCommonRevision;
+        publish(m_gap);
+    }
+
+    void publish(const auto& finding) {
+        const observe::Event event = observe::eventOf(finding, m_cluster->clock()->stamp());
         m_findings.add(event);
         m_publish(event);
     }
@@ -130,18 +141,19 @@ private:
 
     const std::shared_ptr<Cluster> m_cluster;
     const Publish m_publish;
+    const std::shared_ptr<HashRequest> m_hashRequest;
     const std::uint32_t m_rewinds = m_cluster->clock()->rewinds() / 2 * 2;  // not counting one in progress
     // Only the thread uses these.
     client::Credentials m_credentials;
     std::unique_ptr<StoreProbe> m_probe;
     std::vector<int> m_pids;
     std::int64_t m_newestRevision = 0;
-    observe::HashGap m_gap;  // of the last attempt to hash
-    int m_gapRounds = 0;     // the rounds in a row in which m_gap was not the published one
+    bool m_hasHashed = false;  // with these credentials
+    observe::HashGap m_gap;    // of the last attempt to hash
+    int m_gapRounds = 0;       // the rounds in a row in which m_gap was not the published one
     Clock::time_point m_nextAt, m_nextHashAt;
 
     std::mutex m_mutex;  // guards m_findings
-    std::condition_variable_any m_wake;
     observe::StoreFindings m_findings;
     std::atomic<std::uint64_t> m_noticed = 0;
     std::jthread m_thread;  // declared last, so that it ends first
@@ -150,14 +162,33 @@ private:
 }  // namespace
 }  // namespace store_monitor
 
+void HashRequest::request() {
+    const std::lock_guard lock(m_mutex);
+    m_isPending = true;
+    m_wake.notify_all();
+}
+
+bool HashRequest::take() {
+    const std::lock_guard lock(m_mutex);
+    return std::exchange(m_isPending, false);
+}
+
+void HashRequest::waitFor(std::chrono::milliseconds time, const std::stop_token& stop) {
+    std::unique_lock lock(m_mutex);
+    m_wake.wait_for(lock, stop, time, [this] { return m_isPending; });
+}
+
 LiveFeed::Observer withStoreComparisons(LiveFeed::Observer observer, std::shared_ptr<Cluster> cluster,
-                                        std::shared_ptr<Recording> recording, const std::vector<observe::Event>& past) {
+                                        std::shared_ptr<Recording> recording, const std::vector<observe::Event>& past,
+                                        std::shared_ptr<HashRequest> hashRequest) {
     const auto deliver = observer.onEvents;
     const auto monitor = std::make_shared<store_monitor::StoreMonitor>(
-        std::move(cluster), past, [deliver, file = std::move(recording)](const observe::Event& event) {
+        std::move(cluster), past,
+        [deliver, file = std::move(recording)](const observe::Event& event) {
             if (file) file->add(event);
             if (deliver) deliver({event});
-        });
+        },
+        std::move(hashRequest));
     observer.onEvents = [monitor, deliver](std::vector<observe::Event> events) {
         monitor->notice(events);
         if (deliver) deliver(std::move(events));

@@ -81,7 +81,8 @@ public:
         for (const NodeReading& node : m_nodes) voters.push_back(node.spec->id);
         readStatuses();
         for (const NodeReading& node : m_nodes) {
-            m_report.largestBytes = std::max(m_report.largestBytes, node.status.dbSize);
+            m_report.largestBytes = std::max(
+                m_report.largestBytes, node.status.dbSizeInUse > 0 ? node.status.dbSizeInUse : node.status.dbSize);
             m_report.newestRevision = std::max(m_report.newestRevision, node.status.header.revision);
             if (!node.status.learner) continue;
             --m_voters;
@@ -97,7 +98,10 @@ public:
         }
         m_report.revisions = revisions.result();
         m_report.hashes = hashes.result();
-        if (m_report.denied || (hashing == Hashing::ifSmall && voters.size() >= 2)) m_report.gap = gapAmong(voters);
+        if (m_report.denied || (hashing == Hashing::ifSmall && voters.size() >= 2))
+            m_report.gap = gapAmong(voters);
+        else if (voters.size() >= 2)
+            m_report.gap.reason = observe::HashGap::Reason::notRequested;
         return m_report;
     }
 

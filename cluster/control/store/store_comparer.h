@@ -22,10 +22,10 @@ enum class Hashing : std::uint8_t { never, ifSmall };
 struct StoreReport {
     // Each is unset unless at least two nodes could be compared in that way.
     std::optional<observe::StoreComparison> revisions, hashes;
-    std::int64_t largestBytes = 0;    // the size of the largest database
+    std::int64_t largestBytes = 0;    // in use in the largest database
     std::int64_t newestRevision = 0;  // of any node, when the comparison began
     bool denied = false;              // a node rejected a request, because it needs a user or the root role
-    observe::HashGap gap;             // set only if hashes were requested, or a request was denied
+    observe::HashGap gap;
 };
 
 StoreReport compareStores(const ClusterStatus& cluster, StoreProbe& probe, Hashing hashing);

@@ -33,7 +33,8 @@ ClusterHealth::ClusterHealth(control::ClusterStatus cluster,
         std::ranges::max_element(responses, {}, [](const auto& entry) { return entry.second.raftAppliedIndex; });
     m_alarms = control::polledAlarms(newest->second);
     const auto probe = control::StoreProbe::create(cluster.spec.credentials());
-    m_report = control::compareStores(cluster, *probe, control::Hashing::ifSmall);
+    m_report = control::compareStores(cluster, *probe,
+                                      cluster.spec.joined ? control::Hashing::never : control::Hashing::ifSmall);
     if (m_report.revisions) m_findings.add(*m_report.revisions);
     if (m_report.hashes) m_findings.add(*m_report.hashes);
 }
@@ -51,12 +52,12 @@ std::string ClusterHealth::whyNotHashed() const {
     using Reason = observe::HashGap::Reason;
     const Reason reason = m_report.gap.reason;
     if (m_responses < 2 || reason == Reason::none)
-        return "The hashes were not compared: that takes two voters that respond";
+        return "The values were not compared, because fewer than two voters respond";
     const std::string sentence = observe::hashGapText(m_report.gap, m_names).english();
-    if (reason == Reason::denied) return sentence + ", so add --user";
-    if (reason == Reason::tooLarge)
-        return sentence + ", so run 'etcdctl endpoint hashkv --cluster' when the load allows";
-    return sentence + ", so try again";
+    if (reason == Reason::denied) return sentence + "; add --user";
+    if (reason == Reason::tooLarge || reason == Reason::notRequested)
+        return sentence + "; run 'etcdctl endpoint hashkv --cluster' when the load allows";
+    return sentence + "; try again";
 }
 
 std::vector<std::string> ClusterHealth::dataLines() const {

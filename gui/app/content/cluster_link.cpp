@@ -6,7 +6,6 @@
 #include "cluster/base/clock.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/control/etcd_program.h"
-#include "cluster/control/feed/store_monitor.h"
 #include "cluster/control/join/join.h"
 #include "cluster/control/join/learner_checks.h"
 #include "cluster/control/progress.h"
@@ -17,6 +16,7 @@
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/store_findings.h"
 #include "cluster/observe/trace/without_values.h"
+#include "gui/app/content/session_hash_request.h"
 #include "gui/app/opening/cluster_connector.h"
 #include "gui/session/models/on_pool.h"
 #include "gui/session/models/text/say.h"
@@ -134,7 +134,8 @@ void onGuiThread(QObject* owner, Work work) {
 
 }  // namespace
 
-ClusterLink::ClusterLink(Session* session, QObject* parent) : QObject(parent), m_session(session) {
+ClusterLink::ClusterLink(Session* session, QObject* parent)
+    : QObject(parent), m_session(session), m_hashRequest(SessionHashRequest::of(session)) {
     // While a cluster is shown, its recording is made already, or there is none.
     connect(session->marks(), &Marks::written, this, [this](qint64 atNs, const QString& name) {
         if (m_session->phase() == Session::Live && m_recording) m_recording->addMark(atNs, name.toStdString());
@@ -322,7 +323,8 @@ void ClusterLink::followRewind(bool finished) {
                 m_recording = *recording;
             else
                 m_session->actions()->say(tr("Recording stopped: %1").arg(gui::say(recording.error())), {}, true);
-            observer = control::withStoreComparisons(std::move(observer), m_cluster, m_recording, findings);
+            observer =
+                control::withStoreComparisons(std::move(observer), m_cluster, m_recording, findings, m_hashRequest);
             m_feed = std::make_unique<control::LiveFeed>(m_cluster, std::move(observer), m_recording);
             m_session->clients()->resume();  // only now, or the window would miss their first reports
         });
@@ -356,7 +358,8 @@ void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control:
     control::LiveFeed::Observer observer = feedObserver();
     observer.knowsProcesses = (resumed || !status.ownedHere) && !recorded.events.empty() && !m_recording;
     if (!resumed && status.ownedHere) recorded.events.clear();
-    observer = control::withStoreComparisons(std::move(observer), m_cluster, m_recording, recorded.events);
+    observer =
+        control::withStoreComparisons(std::move(observer), m_cluster, m_recording, recorded.events, m_hashRequest);
     if (!recorded.events.empty()) m_session->post(std::move(recorded.events));
     m_feed = std::make_unique<control::LiveFeed>(m_cluster, std::move(observer), std::move(*recording));
     // If another process runs the cluster, its nodes stay as they are: in an exercise, a stopped node may be the task.

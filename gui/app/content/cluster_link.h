@@ -8,6 +8,7 @@
 #include "cluster/control/connect/connect.h"
 #include "cluster/control/controller.h"
 #include "cluster/control/feed/live_feed.h"
+#include "cluster/control/feed/store_monitor.h"
 #include "gui/session/models/session.h"
 
 #include <QObject>
@@ -76,6 +77,7 @@ private:
     void tell(const QString& line, std::string_view json = {});
 
     Session* const m_session;
+    const std::shared_ptr<control::HashRequest> m_hashRequest;
     OpenRequest m_request;
     std::thread m_thread;
     std::mutex m_mutex;

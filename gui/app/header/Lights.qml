@@ -52,7 +52,7 @@ T.AbstractButton {
                 anchors.verticalCenter: parent.verticalCenter
                 visible: implicitWidth <= root.maxTextWidth
                 text: root.dataIsWrong && !root.invariants.isBroken ? health.verdict
-                    : root.invariants.allKept && health.unknown ? qsTr("Data not compared") : root.invariants.verdict
+                    : !root.invariants.isBroken && health.unknown ? qsTr("Data not compared") : root.invariants.verdict
                 color: root.failing ? Theme.color.danger : root.safe ? Theme.color.accent : Theme.color.dim
             }
         }
@@ -68,8 +68,7 @@ T.AbstractButton {
             x: root.width - width
             y: root.height + Theme.gapSmall
             invariants: root.invariants
-            dataProblems: health.reasons
-            dataGap: health.gap
+            dataHealth: health
             onSaveAsked: root.saveAsked()
         }
     }

@@ -13,8 +13,8 @@ T.Popup {
     id: root
 
     required property Invariants invariants
-    required property var dataProblems  // sentences from DataHealth
-    required property string dataGap  // says which data was not compared, if any
+    required property DataHealth dataHealth
+    readonly property var dataProblems: dataHealth.reasons
     readonly property bool failing: invariants.broken || dataProblems.length > 0
     property bool allShown: false  // beside a broken one: the stage behind matters more then
     signal saveAsked()
@@ -85,7 +85,7 @@ T.Popup {
                 }
                 TextLabel {
                     width: parent.width
-                    text: qsTr("Raft compares logs, not stored data, so it does not repair this. Wipe or replace each node that has wrong data, and then disarm any alarm.")
+                    text: qsTr("Raft compares logs, not stored data, so it does not repair this. Keep a copy of each node’s data first, because the majority can be wrong. Then replace each node that has wrong data, and disarm any alarm.")
                     quiet: true
                     wrapMode: Text.Wrap
                     elide: Text.ElideNone
@@ -144,15 +144,32 @@ T.Popup {
             }
             Row {
                 width: parent.width
-                visible: root.dataGap.length > 0
+                visible: root.dataHealth.gap.length > 0
                 spacing: Theme.gap
                 Light { id: gapLight; state: Invariants.Unknown }
                 TextLabel {
                     width: parent.width - gapLight.width - parent.spacing
-                    text: root.dataGap
+                    text: root.dataHealth.gap
                     color: Theme.color.warning
                     wrapMode: Text.Wrap
                     elide: Text.ElideNone
+                }
+            }
+            Column {
+                width: parent.width
+                visible: root.dataHealth.canCompare
+                spacing: Theme.gap
+                WrappedLabel { text: root.dataHealth.match; visible: text.length > 0 }
+                WrappedLabel {
+                    text: qsTr("To compare the values, one member after another reads its whole store, "
+                               + "which can delay writes for a second or more.")
+                    quiet: true
+                }
+                PushButton {
+                    objectName: "compareValues"
+                    text: root.dataHealth.comparing ? qsTr("Comparing…") : qsTr("Compare values")
+                    enabled: !root.dataHealth.comparing
+                    onClicked: root.dataHealth.compare()
                 }
             }
             Repeater {

@@ -4,6 +4,8 @@
 #include "gui/app/header/data_health.h"
 
 #include "cluster/observe/store_findings.h"
+#include "gui/app/content/session_hash_request.h"
+#include "gui/session/models/node_knowledge.h"
 #include "gui/session/models/text/say.h"
 
 #include <algorithm>
@@ -25,9 +27,29 @@ void DataHealth::followSession() {
 
 void DataHealth::collect(const std::vector<observe::Event>& events) {
     if (session()->history().size() == 0) m_events.clear();  // another cluster was opened, or this one was rewound
-    for (const observe::Event& event : events)
-        if (observe::StoreFindings::isRelevant(event))
-            m_events.insert(std::ranges::upper_bound(m_events, event.atNs, {}, &observe::Event::atNs), event);
+    for (const observe::Event& event : events) {
+        if (!observe::StoreFindings::isRelevant(event)) continue;
+        m_events.insert(std::ranges::upper_bound(m_events, event.atNs, {}, &observe::Event::atNs), event);
+        if (observe::hashGapIn(std::get<observe::ActionTaken>(event.kind)) && std::exchange(m_comparing, false))
+            emit changed();
+    }
+}
+
+void DataHealth::compare() {
+    if (!m_canCompare || std::exchange(m_comparing, true)) return;
+    SessionHashRequest::of(session())->request();
+    emit changed();
+}
+
+QString DataHealth::lastMatch() const {
+    for (std::size_t i = m_events.size(); i-- > 0;) {
+        const auto comparison = observe::storeComparisonIn(std::get<observe::ActionTaken>(m_events[i].kind));
+        if (!comparison || comparison->basis != observe::StoreComparison::Basis::hashes) continue;
+        if (comparison->differs()) break;
+        return tr("%1. Later writes were not compared.")
+            .arg(say(observe::comparisonDetails(*comparison, session()->view())));
+    }
+    return {};
 }
 
 void DataHealth::refresh() {
@@ -58,7 +80,15 @@ void DataHealth::refresh() {
                     : tr("A CORRUPT alarm for %1 blocks writes until it is disarmed.").arg(nameOf(alarm.member)));
         }
     }
-    if (summary == m_verdict && sentences == m_reasons && leftOut == m_gap && noHashes == m_unknown) return;
+    const bool canCompare = session() != nullptr && session()->phase() == Session::Live &&
+                            isRemoteCluster(*session()->roster()) && session()->roster()->endpoints().size() > 1;
+    const QString match = canCompare && sentences.isEmpty() ? lastMatch() : QString();
+    if (canCompare == m_canCompare && match == m_match && summary == m_verdict && sentences == m_reasons &&
+        leftOut == m_gap && noHashes == m_unknown)
+        return;
+    m_canCompare = canCompare;
+    m_comparing = m_comparing && canCompare;
+    m_match = match;
     m_verdict = summary;
     m_reasons = sentences;
     m_gap = leftOut;

@@ -22,6 +22,9 @@ class DataHealth : public raftarium::gui::SessionModel {
     Q_PROPERTY(QStringList reasons READ reasons NOTIFY changed)  // whole sentences
     Q_PROPERTY(QString gap READ gap NOTIFY changed)       // says what was not compared; empty if nothing was left out
     Q_PROPERTY(bool unknown READ unknown NOTIFY changed)  // no hashes were compared at all
+    Q_PROPERTY(bool canCompare MEMBER m_canCompare NOTIFY changed)  // the cluster is hashed only by compare()
+    Q_PROPERTY(bool comparing MEMBER m_comparing NOTIFY changed)
+    Q_PROPERTY(QString match MEMBER m_match NOTIFY changed)  // the last result of compare(), if it found no difference
 public:
     explicit DataHealth(QObject* parent = nullptr) : SessionModel(parent) {}
 
@@ -30,6 +33,8 @@ public:
     QString gap() const { return m_gap; }
     bool unknown() const { return m_unknown; }
 
+    Q_INVOKABLE void compare();
+
 signals:
     void changed();
 
@@ -37,12 +42,13 @@ private:
     void followSession() override;
     void collect(const std::vector<observe::Event>& events);
     void refresh();
+    QString lastMatch() const;
 
     std::vector<observe::Event> m_events;  // those that StoreFindings needs, in the order of time
     QString m_verdict;
     QStringList m_reasons;
-    QString m_gap;
-    bool m_unknown = false;
+    QString m_gap, m_match;
+    bool m_unknown = false, m_canCompare = false, m_comparing = false;
 };
 
 }  // namespace raftarium::gui
