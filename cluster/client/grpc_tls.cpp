@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 #include "cluster/client/grpc_tls_internal.h"
+#include "cluster/tls/same_subject.h"
 
 #include <openssl/ssl.h>
 
@@ -16,10 +17,19 @@ namespace {
     ::setenv("GRPC_SSL_CIPHER_SUITES", "ECDHE+AESGCM:ECDHE+CHACHA20", 0);
 }
 
+// Some versions of gRPC have a callback of their own, which keeps the last word.
+int verifyForGrpc(int isValid, X509_STORE_CTX* store) {
+    const auto* session = static_cast<SSL*>(X509_STORE_CTX_get_ex_data(store, SSL_get_ex_data_X509_STORE_CTX_idx()));
+    const int result = tls::verifySameSubject(isValid, store);
+    const auto own = SSL_CTX_get_verify_callback(SSL_get_SSL_CTX(session));
+    return own != nullptr ? own(result, store) : result;
+}
+
 // OpenSSL calls this before it writes the standard extensions of a ClientHello. Returning 0 adds no extension.
-int setGrpcCurves(SSL* session, unsigned, unsigned, const unsigned char**, std::size_t*, X509*, std::size_t, int*,
-                  void*) {
+int configureGrpcSession(SSL* session, unsigned, unsigned, const unsigned char**, std::size_t*, X509*, std::size_t,
+                         int*, void*) {
     SSL_set1_groups_list(session, "P-256:X25519:P-384:P-521");
+    SSL_set_verify(session, SSL_get_verify_mode(session), verifyForGrpc);
     return 0;
 }
 
@@ -29,7 +39,7 @@ void onNewTlsContext(void* object, void*, CRYPTO_EX_DATA*, int, long, void*) {
     auto* const context = static_cast<SSL_CTX*>(object);
     // Our own contexts use TLS_client_method() or TLS_server_method().
     if (SSL_CTX_get_ssl_method(context) != TLS_method()) return;
-    SSL_CTX_add_custom_ext(context, kPrivateUseExtension, SSL_EXT_CLIENT_HELLO, setGrpcCurves, nullptr, nullptr,
+    SSL_CTX_add_custom_ext(context, kPrivateUseExtension, SSL_EXT_CLIENT_HELLO, configureGrpcSession, nullptr, nullptr,
                            nullptr, nullptr);
 }
 

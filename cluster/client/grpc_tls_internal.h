@@ -7,7 +7,7 @@
 
 namespace raftarium::client {
 
-// Adds the missing curves and cipher suites. Call it before creating a TLS channel.
+// Adds the missing curves and cipher suites, and tls::verifySameSubject(). Call it before creating a TLS channel.
 void widenGrpcTlsOffer();
 
 }  // namespace raftarium::client

@@ -3,6 +3,7 @@
 
 #include "cluster/client/files_check.h"
 #include "cluster/client/tls_client_internal.h"
+#include "cluster/tls/same_subject.h"
 #include "cluster/tls/system_authorities.h"
 
 #include <openssl/err.h>
@@ -81,7 +82,7 @@ SslContext createTlsContext(const TlsClientConfig& config, Protocol protocol) {
         while (const Certificate issuer{PEM_read_bio_X509(chain.get(), nullptr, nullptr, nullptr)})
             SSL_CTX_add1_chain_cert(context.get(), issuer.get());
     }
-    SSL_CTX_set_verify(context.get(), config.skipVerify ? SSL_VERIFY_NONE : SSL_VERIFY_PEER, nullptr);
+    SSL_CTX_set_verify(context.get(), config.skipVerify ? SSL_VERIFY_NONE : SSL_VERIFY_PEER, tls::verifySameSubject);
     // The peer ports of our nodes and proxies speak only HTTP/1.1, and reject a client that does not offer it.
     static constexpr unsigned char kAlpnProtocols[] = {2, 'h', '2', 8, 'h', 't', 't', 'p', '/', '1', '.', '1'};
     if (protocol == Protocol::http2) SSL_CTX_set_alpn_protos(context.get(), kAlpnProtocols, sizeof kAlpnProtocols);

@@ -1,6 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
+#include "cluster/client/port_protocol.h"
 #include "cluster/client/tls_client_internal.h"
 #include "cluster/client/tls_probe_internal.h"
 
@@ -13,12 +14,12 @@ namespace raftarium::client {
 
 namespace {
 
-std::string reasonOf(SSL* session, const TlsClientConfig& side, const std::string& host) {
+std::string reasonOf(SSL* session, const TlsClientConfig& side, const std::string& target) {
     const unsigned long error = ERR_peek_error();
     const long verified = SSL_get_verify_result(session);
     if (!side.skipVerify && verified != X509_V_OK) {
         if (verified == X509_V_ERR_HOSTNAME_MISMATCH || verified == X509_V_ERR_IP_ADDRESS_MISMATCH)
-            return "its certificate is not valid for " + host;
+            return "its certificate is not valid for " + hostOf(target);
         return std::string("its certificate is not trusted (") + X509_verify_cert_error_string(verified) +
                "); use --cacert to specify the CA that issued it";
     }
@@ -30,8 +31,12 @@ std::string reasonOf(SSL* session, const TlsClientConfig& side, const std::strin
         return "it rejected this client (" + said + ")";
     }
     const int reason = ERR_GET_REASON(error);
-    if (text == nullptr || reason == SSL_R_WRONG_VERSION_NUMBER || reason == SSL_R_UNEXPECTED_EOF_WHILE_READING)
+    const bool isSilent = text == nullptr && BIO_should_retry(SSL_get_rbio(session)) != 0;
+    // Silence or a closed connection proves nothing, so the server has to respond in plain text.
+    const bool sentNothing = text == nullptr || reason == SSL_R_UNEXPECTED_EOF_WHILE_READING;
+    if (reason == SSL_R_WRONG_VERSION_NUMBER || (sentNothing && protocolAt(target) == PortProtocol::plainText))
         return "it does not use TLS (" + said + "); try http:// instead";
+    if (isSilent) return "it accepts connections but does not respond; it may be waiting for its peers, or be paused";
     return "the TLS handshake failed (" + said + ")";
 }
 
@@ -46,13 +51,13 @@ std::string whyTlsFails(const std::string& target, const Credentials& credential
     if (!connection) return {};
     const std::string host = hostOf(target);
     const auto [session, succeeded] = performHandshake(std::move(connection), host, side, Protocol::http2);
-    if (!succeeded) return reasonOf(session.get(), side, host);
+    if (!succeeded) return reasonOf(session.get(), side, target);
     // In TLS 1.3 a server judges the client's certificate after the client's handshake is over. Otherwise it sends the
     // beginning of HTTP/2.
     char first = 0;
     errno = 0;
     if (SSL_read(session.get(), &first, 1) == 1) return {};
-    if (isTlsAlert(ERR_peek_error())) return reasonOf(session.get(), side, host);
+    if (isTlsAlert(ERR_peek_error())) return reasonOf(session.get(), side, target);
     const bool silent = ERR_peek_error() == 0 && (errno == EAGAIN || errno == EWOULDBLOCK);
     if (silent) return {};
     // Some servers close without an alert.

@@ -3,6 +3,7 @@
 
 #include "cluster/tls/files_internal.h"
 #include "cluster/tls/go_names.h"
+#include "cluster/tls/same_subject.h"
 #include "cluster/tls/ssl_context_internal.h"
 #include "cluster/tls/system_authorities.h"
 
@@ -149,7 +150,7 @@ base::Status setAuthorities(SSL_CTX* context, const Settings& settings, const Fi
 base::Status setClientChecks(SSL_CTX* context, const Settings& settings, const FileContents& contents,
                              std::vector<std::string>& warnings) {
     if (!asksForCertificate(settings)) return {};
-    SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, nullptr);
+    SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, verifySameSubject);
     return setAuthorities(context, settings, contents, true, warnings);
 }
 
@@ -236,7 +237,7 @@ base::Result<SslContextPtr> makeClientSslContext(const Settings& settings, const
     if (auto status = setVersionsAndSuites(made.get(), settings); !status) return status.error();
     if (auto status = setCertificate(made.get(), settings, contents, warnings); !status) return status.error();
     if (!checksServers) return made;
-    SSL_CTX_set_verify(made.get(), SSL_VERIFY_PEER, nullptr);
+    SSL_CTX_set_verify(made.get(), SSL_VERIFY_PEER, verifySameSubject);
     if (auto status = setAuthorities(made.get(), settings, contents, false, warnings); !status) return status.error();
     return made;
 }
