@@ -11,9 +11,11 @@
 #include <atomic>
 #include <cerrno>
 #include <csignal>
+#include <cstdint>
 #include <cstring>
 #include <fcntl.h>
 #include <filesystem>
+#include <random>
 #include <system_error>
 #include <unistd.h>
 
@@ -82,6 +84,14 @@ void deletePartialFileAndExit(int number) {
     ::_exit(128 + number);  // a container's first process ignores the default action
 }
 
+// Each writer has a name of its own, so that it never publishes another writer's unfinished file.
+std::string partialName(const std::string& target) {
+    std::random_device random;
+    const std::string suffix = ".part-" + std::to_string(std::uniform_int_distribution<std::uint64_t>()(random));
+    const std::size_t name = target.rfind('/') + 1;
+    return (target.size() - name + suffix.size() <= NAME_MAX ? target : target.substr(0, name)) + suffix;
+}
+
 base::Status moveIntoPlace(const std::string& partial, const std::string& target, WriteOptions options) {
     namespace fs = std::filesystem;
     if (const int failure = options.durable ? syncPath(partial) : 0; failure != 0)
@@ -112,8 +122,7 @@ base::Status writeAtomically(const std::string& path, const std::function<base::
     }
     // Renaming over a symbolic link would replace the link instead of its target.
     const fs::path linked = fs::is_symlink(path, error) ? fs::canonical(path, error) : fs::path();
-    const std::string target = linked.empty() ? path : linked.string(), partial = target + ".part";
-    fs::remove(partial, error);
+    const std::string target = linked.empty() ? path : linked.string(), partial = partialName(target);
     const DeletedOnSignal deletedOnSignal(partial);
     base::Status status = write(partial);
     if (status) status = moveIntoPlace(partial, target, options);

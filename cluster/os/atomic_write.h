@@ -17,12 +17,13 @@ struct WriteOptions {
     bool isPrivate = false;  // only its owner may read it. Otherwise, it keeps the permissions of the file it replaces
 };
 
-// Lets `write` create PATH.part, and renames that to `path` if it succeeds. A device or a pipe is written directly.
+// Lets `write` create PATH.part-NUMBER, and renames that to `path` if it succeeds. A device or a pipe is written
+// directly.
 base::Status writeAtomically(const std::string& path, const std::function<base::Status(const std::string&)>& write,
                              WriteOptions options = {});
 base::Status writeTextAtomically(const std::string& path, std::string_view text, WriteOptions options = {});
-// From now on, SIGINT, SIGTERM and SIGHUP delete PATH.part before they end the process. A signal that is ignored or
-// already has a handler is left alone.
+// From now on, SIGINT, SIGTERM and SIGHUP delete the partial file before they end the process. A signal that is ignored
+// or already has a handler is left alone.
 void deletePartialFileOnSignals();
 
 // Makes the names in a directory durable. It skips a directory that is write-only, or whose file system cannot do that.

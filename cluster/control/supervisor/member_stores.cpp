@@ -6,6 +6,7 @@
 #include "cluster/control/supervisor/members.h"
 #include "cluster/control/supervisor/store_tool.h"
 #include "cluster/control/why_not.h"
+#include "cluster/os/rename_all.h"
 
 #include <filesystem>
 
@@ -14,15 +15,13 @@ namespace {
 
 constexpr const char* kRestoring = ".restoring";
 
-base::Status takeRestored(const NodeSpec& node) {
+void addRenames(const NodeSpec& node, std::vector<os::Rename>& renames) {
     std::error_code error;
     std::string kept = node.dataDir + ".before-restore";
     for (int number = 2; std::filesystem::exists(kept, error); ++number)
         kept = node.dataDir + ".before-restore-" + std::to_string(number);
-    if (std::filesystem::exists(node.dataDir, error)) std::filesystem::rename(node.dataDir, kept, error);
-    if (!error) std::filesystem::rename(node.dataDir + kRestoring, node.dataDir, error);
-    if (error) return ioError("cannot replace " + node.dataDir, error.value());
-    return {};
+    if (std::filesystem::exists(node.dataDir, error)) renames.push_back({node.dataDir, kept});
+    renames.push_back({node.dataDir + kRestoring, node.dataDir});
 }
 
 void dropRestored(const ClusterSpec& spec) {
@@ -42,10 +41,11 @@ base::Status Members::restore(const std::string& snapshot) {
         restoreStores(m_processes.program(), spec, std::filesystem::path(spec.directory) / snapshot, kRestoring);
     for (const NodeEntry& node : m_table.nodes())
         if (status && node.state != observe::ProcessState::stopped) status = stillRunning(node.spec.name);
-    for (const NodeSpec& node : spec.nodes)
-        if (status) status = takeRestored(node);
+    std::vector<os::Rename> renames;
+    for (const NodeSpec& node : spec.nodes) addRenames(node, renames);
+    if (status) status = os::renameAll(renames, [this] { return m_table.changeSpec(makeFirstMembers); });
     dropRestored(spec);
-    return status ? m_table.changeSpec(makeFirstMembers) : status;
+    return status;
 }
 
 base::Status Members::damage(const std::string& name, const std::string& key) {
