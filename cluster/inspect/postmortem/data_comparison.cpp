@@ -57,8 +57,7 @@ private:
         DatabaseEvidence* database;
         std::string name;
         MemberPosition owner;
-        bool accused = false;   // by the CORRUPT alarm
-        bool replayed = false;  // equals a replay of the whole log
+        bool accused = false;  // by the CORRUPT alarm
         std::vector<const Source*> agrees{};
         std::vector<std::pair<const Source*, RowDifferences>> differs{};
     };
@@ -106,13 +105,13 @@ private:
             if (!found) return found.error();
             const bool ahead = database.revision > revision && database.mode != DatabaseMode::readable;
             hasMore = hasMore || (ahead && source.owner < m_exam.members.size());
-            source.replayed = found->keys.empty() && !ahead && complete;
-            if (source.replayed) database.againstWal = CheckResult::passed;
+            source.database->equalsReplay = found->keys.empty() && !ahead && complete;
+            if (source.database->equalsReplay) database.againstWal = CheckResult::passed;
             if (!found->keys.empty() || ahead) different.emplace_back(&database, std::move(*found));
         }
         // A member can bootstrap on top of an existing database. A replay would then lose that database's keys.
         if (hasMore && std::ranges::none_of(m_sources, [](const Source& each) {
-                return each.replayed && each.database->revision > 1;
+                return each.database->equalsReplay && each.database->revision > 1;
             })) {
             m_exam.startedEmpty = false;
             return {};
@@ -138,7 +137,7 @@ private:
         const std::int64_t last = std::max(first.index <= second.index ? first.revision : 0,
                                            second.index <= first.index ? second.revision : 0);
         const std::int64_t compacted = std::max(first.file->compactRevision(), second.file->compactRevision());
-        const bool proven = a.replayed && b.replayed,
+        const bool proven = a.database->equalsReplay && b.database->equalsReplay,
                    complete = hasAllRows(first) && hasAllRows(second) && compacted <= last;
         const auto found =
             proven ? RowDifferences() : compareFile(m_exam, *first.file, *second.file, {compacted, last, complete});
@@ -155,7 +154,7 @@ private:
         const auto supporters = std::ranges::count_if(
             source.agrees, [&](const Source* other) { return other->database->revision >= revision; });
         const DatabaseEvidence& database = *source.database;
-        return std::tuple(database.againstWal != CheckResult::failed, source.replayed, supporters,
+        return std::tuple(database.againstWal != CheckResult::failed, source.database->equalsReplay, supporters,
                           database.mode == DatabaseMode::current, !source.accused);
     }
 
@@ -163,10 +162,11 @@ private:
         DatabaseEvidence& database = *source.database;
         if (!source.agrees.empty()) database.againstMembers = CheckResult::passed;
         std::vector<std::string> stronger, equal;
+        RowDifferences all{.keys = std::move(database.differingKeys)};
         for (const auto& [other, found] : source.differs) {
             const auto order = credibility(*other, found.firstRevision) <=> credibility(source, found.firstRevision);
             // A damaged file is more likely to be wrong, but that is no proof.
-            if (std::is_lt(order) && !source.replayed && source.agrees.empty() &&
+            if (std::is_lt(order) && !source.database->equalsReplay && source.agrees.empty() &&
                 other->database->againstWal != CheckResult::failed && other->database->mode != DatabaseMode::current)
                 database.warnings.push_back(
                     {RAFTARIUM_TEXT("PostMortem", "The damaged database of {0} has a different version of {1}."),
@@ -174,8 +174,9 @@ private:
             if (std::is_lt(order)) continue;
             (std::is_gt(order) ? stronger : equal).push_back(other->name);
             database.againstMembers = CheckResult::failed;
-            if (database.differingKeys.empty()) database.differingKeys = found.keys;
+            for (const std::string& key : found.keys) all.add(key, 0);
         }
+        database.differingKeys = std::move(all.keys);
         if (database.doubt) return;
         if (!stronger.empty()) {
             database.doubt = {RAFTARIUM_TEXT("PostMortem", "Its data differs from that of {0}."),
@@ -186,7 +187,7 @@ private:
                 RAFTARIUM_TEXT("PostMortem",
                                "Its data differs from that of {0}, and the files cannot show which is right."),
                 {nameListText(equal)}};
-        } else if (source.accused && !source.replayed && source.agrees.empty()) {
+        } else if (source.accused && !source.database->equalsReplay && source.agrees.empty()) {
             database.doubt = {
                 RAFTARIUM_TEXT("PostMortem", "etcd found its data to be corrupt, and no other file confirms the data."),
                 {}};
@@ -202,7 +203,7 @@ private:
 void dropBackup(Examination& exam, base::Text reason) {
     exam.warn(WarningKind::unusableBackup,
               {RAFTARIUM_TEXT("PostMortem", "The backup was not used. {0}"), {std::move(reason)}});
-    exam.backup.reset();
+    exam.unusedBackup = std::exchange(exam.backup, std::nullopt);
 }
 
 // Rules out a backup from elsewhere, before it can cast doubt on the members.

@@ -29,6 +29,7 @@ struct DatabaseEvidence {
     CheckResult againstWal = CheckResult::notChecked, againstMembers = CheckResult::notChecked;
     std::optional<base::Text> doubt;  // why the data cannot be trusted
     bool undecided = false;           // the evidence against the data is no stronger than the data itself
+    bool equalsReplay = false;        // of the whole log
     std::vector<std::string> differingKeys;
 
     bool isForeign = false;  // it was restored from a snapshot, so its index is not one of this log

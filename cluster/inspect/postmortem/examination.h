@@ -49,7 +49,8 @@ struct Examination {
     bool hasQuorum = false;                       // of intact WALs, so the newest log has every committed entry
 
     std::vector<HistorySide> sides;
-    std::optional<DatabaseEvidence> backup;
+    std::optional<DatabaseEvidence> backup, unusedBackup;
+    bool copiesDiffer = false;           // some member has data that did not come through the log
     bool backupPrecedesRestore = false;  // see BackupFit::restoreIndex
     bool hasSuccessor = false;           // an excluded directory may have been restored from this cluster
     std::vector<mvcc::Alarm> alarms;     // active at the end of the newest log
@@ -93,8 +94,17 @@ std::vector<mvcc::Alarm> alarmsAfter(const Examination& exam, const RecoveryOpti
 
 // Returns the ways to rebuild a snapshot that get beyond `reached`, the end of the best other option (salvage_options).
 std::vector<RecoveryOption> salvageOptions(const Examination& exam, std::size_t side, raft::Index reached);
+// `database` is one of the member's, the backup, or null (salvage_options).
+RecoveryOption salvageFrom(const Examination& exam, MemberPosition position, const DatabaseEvidence* database,
+                           bool repair = false);
+RecoveryOption databaseFileOption(const Examination& exam, MemberPosition position);  // recovery_options
+// Sets `loses` and `lossless` from the option's counts (recovery_losses).
+void describeLoss(const Examination& exam, bool isExact, RecoveryOption& option);
 raft::Index firstLostIndex(const Examination& exam, const RecoveryOption& option);  // recovery_losses
 // Predicts the revision and the losses of each option, and rejects those whose store cannot be built (recovery_losses).
 base::Status evaluateOptions(Examination& exam, std::vector<RecoveryOption>& options);
+
+// Adds the losses that only the data shows, and options that avoid them (copy_comparison).
+base::Status compareWithCopies(Examination& exam, std::vector<RecoveryOption>& options);
 
 }  // namespace raftarium::inspect

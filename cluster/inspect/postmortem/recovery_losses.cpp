@@ -115,29 +115,35 @@ void countLosses(const Examination& exam, const LogEnd& end, RecoveryOption& opt
     if (unreadable && option.revision && end.revision > *option.revision)
         option.lostWrites = std::max(option.lostWrites, static_cast<std::uint64_t>(end.revision - *option.revision));
     const bool exact = option.lossless && exam.hasQuorum && !exam.hasSuccessor && !unreadable;
-    const base::Text writes = writeCountText(option.lostWrites);
-    if (option.lostWrites == 0) {
-        option.loses = {
-            exact ? RAFTARIUM_TEXT("PostMortem", "nothing") : RAFTARIUM_TEXT("PostMortem", "no known writes"), {}};
-    } else {
-        option.loses = exact ? writes : base::Text{RAFTARIUM_TEXT("PostMortem", "at least {0}"), {writes}};
-    }
     const DatabaseEvidence* database = exam.databaseOf(option);
     const bool assumesOrigin = exam.backupPrecedesRestore && !option.source.backup.empty();
     option.lossUnknown = option.kind != RecoveryKind::partial &&
                          (option.doubtful || assumesOrigin || (database && database->lacksIndex()) ||
                           (unreadable && option.lostWrites == 0));
-    if (option.lossUnknown) option.loses = {RAFTARIUM_TEXT("PostMortem", "unknown"), {}};
     if (option.doubtful && database) option.lostWrites += std::max<std::size_t>(1, database->differingKeys.size());
     if (option.kind == RecoveryKind::partial) {
-        option.loses = {RAFTARIUM_TEXT("PostMortem", "part of the data"), {}};
         // A repair brings back only the last write of some keys, so every revision of a gap counts as lost.
         for (const RevisionGap& gap : option.gaps)
             option.lostWrites += static_cast<std::uint64_t>(
                 std::max<std::int64_t>(1, (gap.before != 0 ? gap.before : end.revision) - gap.after - 1));
         option.lostWrites = std::max<std::uint64_t>(option.lostWrites, 1);
     }
-    option.lossless = exact && option.lostWrites == 0;
+    describeLoss(exam, exact, option);
+}
+
+}  // namespace
+
+void describeLoss(const Examination& exam, bool isExact, RecoveryOption& option) {
+    const base::Text writes = writeCountText(option.lostWrites);
+    if (option.lostWrites == 0) {
+        option.loses = {
+            isExact ? RAFTARIUM_TEXT("PostMortem", "nothing") : RAFTARIUM_TEXT("PostMortem", "no known writes"), {}};
+    } else {
+        option.loses = isExact ? writes : base::Text{RAFTARIUM_TEXT("PostMortem", "at least {0}"), {writes}};
+    }
+    if (option.lossUnknown) option.loses = {RAFTARIUM_TEXT("PostMortem", "unknown"), {}};
+    if (option.kind == RecoveryKind::partial) option.loses = {RAFTARIUM_TEXT("PostMortem", "part of the data"), {}};
+    option.lossless = isExact && option.lostWrites == 0;
     if (!exam.hasV2Keys || option.restarts()) return;
     option.lossless = false;
     const bool losesOnlyV2 = option.lostWrites == 0 && !option.lossUnknown;
@@ -145,8 +151,6 @@ void countLosses(const Examination& exam, const LogEnd& end, RecoveryOption& opt
                                 : RAFTARIUM_TEXT("PostMortem", "{0}, and all v2 keys"),
                     {option.loses}};
 }
-
-}  // namespace
 
 raft::Index firstLostIndex(const Examination& exam, const RecoveryOption& option) {
     const raft::Index conflict = option.restarts() ? exam.members[option.members.front()].report.divergesAt : 0;
@@ -180,7 +184,7 @@ base::Status evaluateOptions(Examination& exam, std::vector<RecoveryOption>& opt
         ++option;
     }
     if (auto read = readLogEnd(exam, std::max<raft::Index>(kept, 1), end); !read) return read;
-    exam.highestRevision = end.revision;
+    exam.highestRevision = std::max(exam.highestRevision, end.revision);
     for (RecoveryOption& option : options) countLosses(exam, end, option);
     return {};
 }

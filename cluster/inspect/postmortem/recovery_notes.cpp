@@ -39,6 +39,9 @@ public:
                      ? RAFTARIUM_TEXT("PostMortem", "This discards {0} ({1}). To keep more, choose “{2}”.")
                      : RAFTARIUM_TEXT("PostMortem", "This discards {0} ({1})."),
                  {entryCountText(lost.size()), indexRangeText(lost), best.title});
+        m_option.notes.insert(
+            m_exam.copiesDiffer ? m_option.notes.begin() + static_cast<std::ptrdiff_t>(position) : m_option.notes.end(),
+            m_option.copyNotes.begin(), m_option.copyNotes.end());
         if (m_option.notes.size() > position) m_option.lossNote = position;
         if (m_option.kind == RecoveryKind::partial || (!m_option.lossNote && m_option.rebuilds() && position > 0))
             m_option.lossNote = 0;
@@ -64,8 +67,9 @@ public:
     void addOtherMembers() {
         bool replaces = m_option.kind != RecoveryKind::quorum && m_exam.known.size() > 1;
         if (replaces)
-            note(RAFTARIUM_TEXT(
-                "PostMortem", "Keep the other members stopped, and add them back later with empty data directories."));
+            note(RAFTARIUM_TEXT("PostMortem",
+                                "Keep the other members stopped. Keep a copy of their files, and then add them back "
+                                "with empty data directories."));
         if (m_option.kind == RecoveryKind::quorum &&
             m_exam.configurations.back().membership.members.size() > m_option.members.size() &&
             olderLogCanWin(m_exam, m_source))
@@ -141,7 +145,8 @@ private:
         });
         if (unsafe)
             note(RAFTARIUM_TEXT("PostMortem",
-                                "Do not start {0} from its old files. Run “etcdctl member remove {1}”, and add it back "
+                                "Do not start {0} from its old files, but keep a copy of them. Then run “etcdctl "
+                                "member remove {1}”, and add it back "
                                 "with an empty data directory."),
                  values);
         if (!unsafe && learner)

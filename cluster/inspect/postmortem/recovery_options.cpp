@@ -99,11 +99,7 @@ std::optional<RecoveryOption> databaseOption(const Examination& exam) {
         if (!database || database->doubt || (database->revision <= 1 && !member.usable) ||
             (option && member.consistentIndex <= option->upToIndex))
             continue;
-        option.emplace();
-        option->kind = RecoveryKind::databaseOnly;
-        option->title = {RAFTARIUM_TEXT("PostMortem", "{0}’s database file only"), {exam.nameOf(position)}};
-        option->members = {position};
-        option->upToIndex = member.consistentIndex;
+        option = databaseFileOption(exam, position);
     }
     return option;
 }
@@ -154,6 +150,16 @@ void dropNeedlessOptions(std::vector<RecoveryOption>& options) {
 
 }  // namespace
 
+RecoveryOption databaseFileOption(const Examination& exam, MemberPosition position) {
+    RecoveryOption option;
+    option.kind = RecoveryKind::databaseOnly;
+    option.title = {RAFTARIUM_TEXT("PostMortem", "{0}’s database file only"), {exam.nameOf(position)}};
+    option.members = {position};
+    option.path = exam.members[position].report.databasePath;
+    option.upToIndex = exam.members[position].report.consistentIndex;
+    return option;
+}
+
 base::Status addRecoveryOptions(Examination& exam) {
     if (exam.hasWarning(WarningKind::inUse)) return {};
     std::vector<RecoveryOption>& options = exam.report.options;
@@ -161,8 +167,7 @@ base::Status addRecoveryOptions(Examination& exam) {
     const auto offer = [&](RecoveryKind kind, std::optional<RecoveryOption> option) {
         if (!option) return exam.report.rejectedOptions.push_back(rejection(exam, kind));
         reached = std::max(reached, firstLostIndex(exam, *option) - 1);
-        const MemberReport& source = exam.members[option->members.front()].report;
-        option->path = option->restarts() ? source.directory : source.databasePath;
+        if (option->restarts()) option->path = exam.members[option->members.front()].report.directory;
         options.push_back(std::move(*option));
     };
     offer(RecoveryKind::quorum, exam.isSplit() ? std::nullopt : quorumOption(exam));
@@ -178,7 +183,7 @@ base::Status addRecoveryOptions(Examination& exam) {
         return std::pair(each.lostWrites, each.rebuilds() ? ~each.upToIndex : 0);
     });
     if (!exam.isSplit()) dropNeedlessOptions(options);
-    return {};
+    return compareWithCopies(exam, options);
 }
 
 }  // namespace raftarium::inspect

@@ -175,6 +175,7 @@ struct RecoveryOption {
     base::Text loses;  // "nothing", "2 writes"
     std::vector<RecoveryStep> steps;
     std::vector<base::Text> notes;
+    std::vector<base::Text> copyNotes;    // say what other copies of the data have; `notes` includes them
     std::optional<std::size_t> lossNote;  // the position of the note that says what the option discards
 
     OfflineOptions dataOptions() const {  // `source`, without the entries that the option discards

@@ -33,9 +33,17 @@ base::TextTemplate salvageTitle(const OfflineOptions& source, bool hasWal) {
                                 : RAFTARIUM_TEXT("PostMortem", "{0}’s database with the WAL of {1}");
 }
 
-// `database` is one of the member's, the backup, or null.
+// A lower value is better: the current database, its previous commit, the backup, and then the WAL alone.
+auto preferenceOf(const RecoveryOption& option) {
+    const OfflineOptions& source = option.source;
+    return std::tuple(~option.upToIndex, source.database == DatabaseMode::none, !source.backup.empty(), source.database,
+                      source.peers.size());
+}
+
+}  // namespace
+
 RecoveryOption salvageFrom(const Examination& exam, MemberPosition position, const DatabaseEvidence* database,
-                           bool repair = false) {
+                           bool repair) {
     LogChain chain =
         LogChain::after(database ? database->index : 0, database ? database->term : 0, exam.logsAround(position));
     RecoveryOption option;
@@ -83,15 +91,6 @@ RecoveryOption salvageFrom(const Examination& exam, MemberPosition position, con
                     {exam.nameOf(position), nameListText({names.begin(), names.end()})}};
     return option;
 }
-
-// A lower value is better: the current database, its previous commit, the backup, and then the WAL alone.
-auto preferenceOf(const RecoveryOption& option) {
-    const OfflineOptions& source = option.source;
-    return std::tuple(~option.upToIndex, source.database == DatabaseMode::none, !source.backup.empty(), source.database,
-                      source.peers.size());
-}
-
-}  // namespace
 
 std::vector<RecoveryOption> salvageOptions(const Examination& exam, std::size_t side, raft::Index reached) {
     std::vector<RecoveryOption> all, options;

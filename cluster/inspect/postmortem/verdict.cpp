@@ -83,7 +83,10 @@ void addTailFindings(Examination& exam) {
                 end = middle - 1;
             }
         }
-        if (range.size() > 0)
+        bool hasWrite = false;  // unlike a login or a new leader's empty entry
+        if (range.size() > 0 && (!visitWrites(exam, {&log, range.first, range.last}, [&](const raft::Entry&) {
+                hasWrite = true;
+            }) || hasWrite))
             exam.report.findings.push_back({sentence, {entryCountText(range.size()), indexRangeText(range), commit}});
         next = range.last + 1;
     };
@@ -106,7 +109,8 @@ void addTailFindings(Examination& exam) {
 void addDatabaseFinding(Examination& exam) {
     for (const RecoveryOption& option : exam.report.options) {
         if (option.kind != RecoveryKind::databaseOnly || option.lostWrites == 0) continue;
-        if (exam.databaseOf(option)->lacksIndex()) continue;
+        if (exam.databaseOf(option)->lacksIndex() || exam.copiesDiffer || option.lostWrites > option.lostEntries.size())
+            continue;
         exam.report.findings.push_back(
             {RAFTARIUM_TEXT(
                  "PostMortem",
@@ -124,6 +128,16 @@ void chooseVerdict(Examination& exam) {
     if (exam.isSplit()) {
         report.reason = {
             RAFTARIUM_TEXT("PostMortem", "The histories have split, so you must choose which one to keep."), {}};
+    } else if (exam.copiesDiffer && first) {
+        report.reason = {
+            first->lostWrites == 0 && !first->lossUnknown
+                ? RAFTARIUM_TEXT("PostMortem",
+                                 "The members have different data, and a majority does not show which is right. “{0}” "
+                                 "keeps every value that was found. Check the keys that differ before you choose it.")
+                : RAFTARIUM_TEXT("PostMortem",
+                                 "The members have different data, and no option keeps all of it. Check what each "
+                                 "option lacks, and keep all the directories."),
+            {first->title}};
     } else if (best.report.usable && (!first || first->restarts() ||
                                       first->upToIndex <= std::max(best.log.lastIndex, best.report.consistentIndex))) {
         report.recommended = position;
@@ -150,7 +164,9 @@ void chooseVerdict(Examination& exam) {
                 : RAFTARIUM_TEXT("PostMortem", "No member can be restarted safely, so choose “{0}”."),
             {first->title}};
     }
-    if (first && (first->kind == RecoveryKind::partial || first->doubtful) && !exam.backup &&
+    if (report.recommendsFirstOption && first)
+        report.findings.insert(report.findings.end(), first->copyNotes.begin(), first->copyNotes.end());
+    if (first && !exam.copiesDiffer && (first->kind == RecoveryKind::partial || first->doubtful) && !exam.backup &&
         !exam.hasWarning(WarningKind::unusableBackup))
         report.findings.push_back(
             {RAFTARIUM_TEXT("PostMortem",

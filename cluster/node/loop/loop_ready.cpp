@@ -229,7 +229,7 @@ void Loop::failLogLost(std::uint64_t leader, raft::Index counted) {
               std::to_string(counted) + ", which it acknowledged earlier, but its log ends at index " +
               std::to_string(m_raft.status().lastIndex) +
               ". Its vote and data can no longer be trusted. Remove the member (member remove " + self +
-              "), delete its data directory, add it again (member add) and start it with "
+              "), move its data directory aside, add it again (member add) and start it with "
               "--initial-cluster-state=existing"});
 }
 

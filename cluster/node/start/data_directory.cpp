@@ -81,7 +81,7 @@ base::Status joinStoreAndLog(const Config& config, const MemberPaths& paths, bas
         return base::Error{base::Errc::corruption,
                            paths.wal + ": " + fault +
                                "; restore the member's complete log, or remove it from the cluster (member remove), "
-                               "delete its data directory and add it again (member add)"};
+                               "move its data directory aside and add it again (member add)"};
     member.backend->releasePages();
     return addStoredMembers(*member.backend, member.start.known);
 }

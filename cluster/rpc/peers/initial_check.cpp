@@ -67,7 +67,7 @@ base::Status checkStoreWithOthers(const node::Config& config, node::Node& node) 
                            "; refusing to start. Run 'etcdctl endpoint hashkv --cluster' to see the hashes of the "
                            "running members. If this member differs from all of them, remove it (member remove " +
                            base::hexId(node.status().nodeId) +
-                           "), delete its data directory, add it again (member add) and start it with "
+                           "), move its data directory aside, add it again (member add) and start it with "
                            "--initial-cluster-state=existing"};
 }
 

@@ -133,7 +133,7 @@ void StoreChecks::raise(const std::string& why) {
     if (raised) return;
     m_node.warn(why +
                 "; raising the CORRUPT alarm, which blocks writes. Run 'etcdctl endpoint hashkv --cluster' to see "
-                "which member differs, replace that member (member remove, delete its data directory, member add), "
+                "which member differs, replace that member (member remove, move its data directory aside, member add), "
                 "then run 'etcdctl alarm disarm'");
     etcdserverpb::AlarmRequest request;
     request.set_action(etcdserverpb::AlarmRequest::ACTIVATE);
