@@ -3,6 +3,8 @@
 
 #include "cluster/keys/offline_reader.h"
 
+#include "cluster/inspect/history/revision_doubts.h"
+
 #include <algorithm>
 
 namespace raftarium::keys {
@@ -88,7 +90,8 @@ base::Result<StoredHistory> OfflineReader::history(const std::string& key, std::
                                                    std::int64_t) const {
     StoredHistory history;
     history.past.compactRevision = compactRevision();
-    if (auto visited = m_store->visitDoubts({key}, [&](const inspect::KeyDoubt& doubt) { history.doubt = doubt; });
+    if (auto visited =
+            inspect::visitDoubtsAt(*m_store, {key}, [&](const inspect::KeyDoubt& doubt) { history.doubt = doubt; });
         !visited)
         return visited.error();
     auto& changes = history.past.changes;

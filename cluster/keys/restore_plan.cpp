@@ -5,6 +5,7 @@
 
 #include "cluster/control/store/key_spans.h"
 #include "cluster/inspect/history/doubt_text.h"
+#include "cluster/inspect/history/revision_doubts.h"
 #include "cluster/inspect/history/uncertain_writes.h"
 
 #include <algorithm>
@@ -156,8 +157,7 @@ base::Status addDoubtsOfFiles(WritePlan& plan, const inspect::OfflineStore& file
     const std::int64_t revision = query.revision != 0 ? query.revision : info.revision;
     const bool isLatest = revision >= info.revision;
     if (!isLatest) std::erase_if(plan.notes, inspect::listsLatestDoubts);
-    if (revision < inspect::firstDoubtfulRevision(files)) return {};
-    if (!isLatest)
+    if (!isLatest && revision >= inspect::firstDoubtfulRevision(files))
         plan.notes.push_back({RAFTARIUM_TEXT("Plan",
                                              "Some values may be wrong. Their alternatives are known only as of the "
                                              "latest revision."),
@@ -168,12 +168,13 @@ base::Status addDoubtsOfFiles(WritePlan& plan, const inspect::OfflineStore& file
         const auto found = std::ranges::lower_bound(plan.steps.begin(), end, doubt.key, {}, &WriteStep::key);
         WriteStep& step =
             found != end && found->key == doubt.key ? *found : plan.steps.emplace_back(WriteStep{doubt.key});
-        setStates(step, isLatest ? doubt : inspect::KeyDoubt{doubt.key, {}, true});
+        setStates(step, doubt);
         // If no entry is lost, a key that an earlier revision lacks has no lost value. It may just not have existed.
         step.valueUnknown = (isLatest || info.incomplete) && !step.wanted.value && step.others.empty();
     };
     for (const client::KeySpan& span : control::spansOf(query.keys))
-        if (auto visited = files.visitDoubts({span.key, span.rangeEnd}, addDoubt); !visited) return visited;
+        if (auto visited = inspect::visitDoubtsAt(files, {span.key, span.rangeEnd, revision}, addDoubt); !visited)
+            return visited;
     plan.sortSteps();
     return {};
 }

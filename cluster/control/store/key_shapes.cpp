@@ -203,8 +203,10 @@ bool KeyShapes::addRow(const KeyFileObject& row) {
     const KeyFileField* const lease = row.find(FieldRole::lease);
     stored.hadLease = lease != nullptr && !lease->text.empty() && lease->text != "0";
     if (!readOtherValues(row, coding, stored)) return false;
-    stored.doubtful = row.says(FieldRole::certain, "false") || row.says(FieldRole::outcomeUnknown, "true") ||
-                      stored.mayBeUnlisted || stored.mayBeDeleted || !stored.otherValues.empty();
+    // Older releases of `db get` marked an uncommitted write only by its source.
+    stored.doubtful = row.says(FieldRole::certain, "false") || row.says(FieldRole::etcdDetail, "wal_beyond_commit") ||
+                      row.says(FieldRole::outcomeUnknown, "true") || stored.mayBeUnlisted || stored.mayBeDeleted ||
+                      !stored.otherValues.empty();
     m_shapes[shape].push_back(m_file.keys.size());
     m_file.keys.push_back(std::move(stored));
     return true;

@@ -17,4 +17,10 @@ struct RevisionDoubts {
 RevisionDoubts doubtsAtRevision(const StoreHistory& history, std::string_view key, bool asPrefix,
                                 std::int64_t revision);
 
+class OfflineStore;
+// Visits each key whose state at the query's revision the files do not prove, because they are damaged or record no
+// commit of its last write. Every read of a store's files that can lead to a write takes its doubts from here.
+base::Status visitDoubtsAt(const OfflineStore& store, const RangeQuery& query,
+                           const std::function<void(const KeyDoubt&)>& visit);
+
 }  // namespace raftarium::inspect

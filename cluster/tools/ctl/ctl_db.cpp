@@ -233,8 +233,7 @@ base::Status runGet(const Arguments& arguments) {
     }
     inspect::RangeQuery query = queryOf(arguments);
     VersionPrinter printer(arguments, (*store)->info(), false);
-    if (arguments.revision == 0 || arguments.revision >= inspect::firstDoubtfulRevision(**store))
-        if (auto added = printer.doubts.addAll(**store, query); !added) return added;
+    if (auto added = printer.doubts.addAll(**store, query); !added) return added;
     if (arguments.revision > 0 && arguments.revision < (*store)->info().compactRevision) suggestWal((*store)->info());
     for (bool more = true; more;) {
         const auto page = (*store)->range(query);
@@ -245,7 +244,7 @@ base::Status runGet(const Arguments& arguments) {
     }
     if (printer.count == 0 && !arguments.prefix && arguments.revision == 0 && !arguments.json)
         noteDeletion(**store, arguments);
-    if (printer.walOnly > 0 && !arguments.json)
+    if (printer.beyondCommit > 0 || (printer.walOnly > 0 && !arguments.json))
         printNote("Note: values found only in the WAL: " + std::to_string(printer.walOnly) +
                   " (beyond the recorded commit: " + std::to_string(printer.beyondCommit) + ")");
     return {};
@@ -310,9 +309,12 @@ base::Status runExport(const Arguments& arguments) {
         return written;
     noteLosses(arguments, info, revision);
     DoubtPrinter doubts(arguments);
-    if (auto added = doubts.addAll(**store, inspect::RangeQuery::allKeys()); !added) return added;
+    inspect::RangeQuery all = inspect::RangeQuery::allKeys();
+    all.revision = revision;
+    if (auto added = doubts.addAll(**store, all); !added) return added;
     const std::string doubtful = doubts.finish();
-    if (info.doubtfulKeys > 0) printNote("Warning: " + inspect::snapshotLosesDoubtsText().english());
+    if (info.doubtfulKeys > 0 || revision > info.commitRevision)
+        printNote("Warning: " + inspect::snapshotLosesDoubtsText().english());
     if (arguments.json) {
         std::string line =
             jsonText({{"path", arguments.output}, {"revision", revision}, {"index", info.replayedIndex}});

@@ -64,6 +64,7 @@ parts::Json versionFields(const inspect::KeyVersion& version, const Arguments& a
     parts::addUnlessZero(object, "lease", version.lease);
     parts::addUnlessZero(object, "deleted", version.version == 0);
     object["source"] = kSources[static_cast<std::size_t>(version.origin)];
+    if (version.origin == inspect::ChangeOrigin::walBeyondCommit) object["certain"] = false;
     parts::addUnlessZero(object, "index", version.entryIndex);
     return object;
 }

@@ -5,6 +5,7 @@
 
 #include "cluster/base/byte_text.h"
 #include "cluster/inspect/history/doubt_text.h"
+#include "cluster/inspect/history/revision_doubts.h"
 
 namespace raftarium::tools::db {
 namespace {
@@ -36,7 +37,7 @@ void DoubtPrinter::add(const inspect::KeyDoubt& doubt) {
 }
 
 base::Status DoubtPrinter::addAll(const inspect::OfflineStore& store, const inspect::RangeQuery& query) {
-    return store.visitDoubts(query, [this](const inspect::KeyDoubt& doubt) { add(doubt); });
+    return inspect::visitDoubtsAt(store, query, [this](const inspect::KeyDoubt& doubt) { add(doubt); });
 }
 
 std::string DoubtPrinter::finish() const {

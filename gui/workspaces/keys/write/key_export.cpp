@@ -39,6 +39,7 @@ base::Status exportKeys(keys::KeyExporter& exporter, const KeyScope::Request& re
     const keys::RestoreSource source = request.open(true);
     const bool compacted = query.revision > 0 && query.revision < source.compactRevision;
     const bool hasDoubts = source.files && (source.files->info().doubtfulKeys > 0 ||
+                                            source.files->info().commitRevision < source.files->info().revision ||
                                             inspect::isUncertainPastRevision(*source.files, query.revision));
     if (!query.deleted && !compacted && !hasDoubts) {
         if (source.files) notes = source.files->info().caveats;
