@@ -8,6 +8,7 @@
 #include "cluster/inspect/outcomes/backup_fit.h"
 #include "cluster/inspect/outcomes/offline_store_state.h"
 #include "cluster/inspect/outcomes/rejection_tracker.h"
+#include "cluster/inspect/wal/tail_fate.h"
 
 #include <algorithm>
 #include <set>
@@ -139,6 +140,13 @@ base::Status OfflineStore::State::planReplay(const ProgressCallback& progress) {
         for (const MemberLog& log : logs) {
             info.commit = std::max(info.commit, log.state.commit);
             info.lastIndex = std::max(info.lastIndex, log.lastIndex);
+        }
+        // Another member's commit index says nothing about entries that its log does not share.
+        if (!options.peers.empty() && !options.repair && !planned.spans.empty()) {
+            const MemberLog& last = *planned.spans.back().log;
+            TailFate fate(last, last.state.commit);
+            for (const MemberLog& log : logs) fate.compare(last, log, log.state.commit);
+            if (fate.committedUpTo < planned.lastIndex) info.commit = fate.committedUpTo;
         }
         info.clusterId = own.metadata.clusterId;
         info.memberId = own.metadata.nodeId;

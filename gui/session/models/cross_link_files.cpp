@@ -8,6 +8,7 @@
 #include "cluster/observe/entry_fate.h"
 #include "gui/session/models/cross_links.h"
 #include "gui/session/models/entry_outcomes.h"
+#include "gui/session/models/offline_fates.h"
 #include "gui/session/models/on_pool.h"
 #include "gui/session/models/session.h"
 
@@ -53,7 +54,8 @@ EntryOutcomes* CrossLinks::outcomes() const {
 }
 
 std::optional<observe::EntryFate> CrossLinks::reportedFate(const observe::EntryRef& entry) const {
-    if (m_history == nullptr || offline() || entry.term == 0) return std::nullopt;
+    if (offline()) return OfflineFates::of(session()->offline())->tail().fateOf(entry.index, entry.term);
+    if (m_history == nullptr || entry.term == 0) return std::nullopt;
     return observe::fateOf(m_history->live(), entry.index, entry.term, nodeWithFiles());
 }
 

@@ -8,6 +8,7 @@
 #include "cluster/inspect/wal/local_files.h"
 #include "cluster/inspect/wal/wal_files.h"
 #include "gui/session/models/latest_task.h"
+#include "gui/session/models/offline_fates.h"
 #include "gui/session/models/offline_paths.h"
 #include "gui/session/models/progress_task.h"
 #include "gui/session/models/text/say.h"
@@ -33,9 +34,11 @@ struct OfflineSource::Data {
     inspect::OfflineInfo info;
     ProgressTask load;
     LatestTask previewRead;
+    OfflineFates fates;
 };
 
 OfflineSource::OfflineSource(QObject* parent) : QObject(parent), m_data(std::make_unique<Data>()) {
+    m_data->fates.setParent(this);
     connect(&m_data->load, &ProgressTask::progressChanged, this, &OfflineSource::progressChanged);
 }
 
@@ -126,6 +129,7 @@ void OfflineSource::unloadStore() {
 
 void OfflineSource::unload() {
     m_data->info = {};
+    m_data->fates.setTail({});
     m_data->path.clear();
     m_data->walFolder.clear();
     m_data->kind = DataDirectory;
@@ -151,11 +155,17 @@ void OfflineSource::startLoad() {
     if (m_data->store) return replay();
     constexpr int kPreviewDelayMs = 100;  // most databases are open by then
     QTimer::singleShot(kPreviewDelayMs, this, &OfflineSource::startPreview);
+    std::vector<std::string> all;
+    for (const QString& each : std::as_const(m_data->paths)) all.push_back(each.toStdString());
+    const auto tail = std::make_shared<inspect::TailFate>();
     m_data->load.run(
-        [path = m_data->path.toStdString(), options = m_data->options](const inspect::ProgressCallback& callback) {
-            return inspect::OfflineStore::open(path, options, callback);
+        [all, tail, path = m_data->path.toStdString(),
+         options = m_data->options](const inspect::ProgressCallback& callback) {
+            *tail = inspect::TailFate::read(path, all, callback);
+            return inspect::OfflineStore::open(path, tail->appliedTo(options), callback);
         },
-        [this](base::Result<std::unique_ptr<inspect::OfflineStore>> opened) {
+        [this, tail](base::Result<std::unique_ptr<inspect::OfflineStore>> opened) {
+            m_data->fates.setTail(std::move(*tail));
             if (!opened) return finish(opened.error());
             m_data->store = std::move(*opened);
             m_data->preview.reset();

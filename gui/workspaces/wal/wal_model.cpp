@@ -4,6 +4,7 @@
 #include "gui/workspaces/wal/wal_model.h"
 
 #include "cluster/observe/entry_fate.h"
+#include "gui/session/models/offline_fates.h"
 #include "gui/session/models/text/say.h"
 
 #include <QCoreApplication>
@@ -68,6 +69,8 @@ void WalModel::followSession() {
         connect(session()->links(), &CrossLinks::changed, this, &WalModel::follow);
         connect(session()->roster(), &Roster::selectionChanged, this, &WalModel::findSource);
         connect(session()->offline(), &OfflineSource::selected, this, &WalModel::findSource);
+        connect(OfflineFates::of(session()->offline()), &OfflineFates::changed, this, &WalModel::detailsChanged,
+                Qt::UniqueConnection);
         connect(session(), &Session::phaseChanged, this, &WalModel::findSource);
         connect(session(), &Session::frameAdvanced, this, &WalModel::frame);
     }
@@ -242,6 +245,8 @@ KnownFate WalModel::fateOf(const WalMark& mark) const {
     if (live())
         fate.reported =
             observe::fateOf(session()->history().live(), mark.index, mark.term, session()->roster()->idOf(m_member));
+    else if (session() && m_folder.isEmpty())
+        fate.reported = OfflineFates::of(session()->offline())->tail().fateOf(mark.index, mark.term);
     return fate;
 }
 
