@@ -42,7 +42,7 @@ bool MemberTracker::commit(raft::Index index) {
 }
 
 bool MemberTracker::apply(const Pending& pending) {
-    if (!pending.attributes) return inspect::applyMemberChange(*m_current, pending.entry, {});
+    if (!pending.attributes) return inspect::applyMemberChange(*m_current, pending.entry, {}).ok();
     const auto member = m_current->membership.members.find(pending.attributes->id);
     if (member == m_current->membership.members.end()) return false;
     inspect::updateMember(member->second, *pending.attributes);

@@ -81,7 +81,7 @@ base::Text effectSentence(WalType type, const std::optional<EntryOutcome>& outco
                                "It changes nothing, because every node rejects it with “{0}”. etcd logs a request "
                                "first, and checks it only when it is applied."),
                 {outcome->error}};
-    const bool canFail = type == WalType::compact || type == WalType::leaseGrant;
+    const bool canFail = type == WalType::compact || type == WalType::confChange || type == WalType::leaseGrant;
     if (canFail && (!outcome || outcome->mayBeRejected))
         return {RAFTARIUM_TEXT("Effect", "The files do not show whether it was rejected. If not: {0}"),
                 {base::Text{effect_text::purposeOf(type), {}}}};

@@ -153,8 +153,9 @@ std::optional<base::Text> resultText(WalType type, const std::optional<EntryOutc
         constexpr std::string_view kPrefix = "etcdserver: ";
         return styled(TextStyle::bad, outcome->error.substr(outcome->error.starts_with(kPrefix) ? kPrefix.size() : 0));
     }
-    if (!canChangeKeys(type)) return std::nullopt;
-    if (!outcome) return base::Text{RAFTARIUM_TEXT("Wal", "unknown"), {}};
+    const bool isOpenChange = type == WalType::confChange && outcome && outcome->mayBeRejected;
+    if (!canChangeKeys(type) && !isOpenChange) return std::nullopt;
+    if (!outcome || isOpenChange) return base::Text{RAFTARIUM_TEXT("Wal", "unknown"), {}};
     base::Text text = effectText(*outcome);
     if (outcome->deletedKeys == 1) text = {RAFTARIUM_TEXT("Wal", "1 key, {0}"), {text}};
     if (outcome->deletedKeys > 1) text = {RAFTARIUM_TEXT("Wal", "{0} keys, {1}"), {outcome->deletedKeys, text}};

@@ -4,6 +4,7 @@
 #include "cluster/inspect/outcomes/outcome_replay.h"
 
 #include "cluster/inspect/database/member_database.h"
+#include "cluster/inspect/outcomes/member_change_judge.h"
 #include "cluster/inspect/outcomes/store_evidence.h"
 #include "cluster/inspect/wal/wal_walk.h"
 #include "cluster/storage/files/posix_file_system.h"
@@ -49,6 +50,7 @@ struct OutcomeReplay::State {
     void addReplayed(const OfflineStore& source, const MemberLog& log) const;
     void end(base::Text reason);
     bool apply(const raft::Entry& entry);
+    void judgeMemberChange(const raft::Entry& entry);
     base::Result<bool> readNewRecords(const ProgressCallback& progress);
 
     std::string directory;
@@ -61,6 +63,7 @@ struct OutcomeReplay::State {
     bool ended = false;  // the table says why no more entries can be applied
     bool mayReplayAll = true;
     raft::Index appliedIndex = 0;  // by the member's database, if the replay started before it
+    MemberChangeJudge memberChanges;
     WalPosition next;
     raft::Index lastIndex = 0;  // of the log at `next`
 };
@@ -74,6 +77,10 @@ void OutcomeReplay::State::release() {
 void OutcomeReplay::State::end(base::Text reason) {
     table->end(std::move(reason));
     ended = true;
+}
+
+void OutcomeReplay::State::judgeMemberChange(const raft::Entry& entry) {
+    if (entry.type != raft::EntryType::normal) table->setMemberChange(memberChanges.judge(entry), entry.term);
 }
 
 bool OutcomeReplay::State::apply(const raft::Entry& entry) {
@@ -201,6 +208,8 @@ base::Status OutcomeReplay::State::start(const OfflineStore* given, const Progre
     std::error_code error;
     const auto files = findMemberFiles(directory);
     const bool isMember = files && std::filesystem::equivalent(files->walDirectory, directory, error);
+    memberChanges = MemberChangeJudge(log, isMember ? &*files : nullptr);
+    for (const raft::Entry& entry : log.memberEntries) judgeMemberChange(entry);
     if (given != nullptr && given->info().incomplete) given = nullptr;
     const bool replaysAll =
         mayReplayAll && startsFromEmptyStore(log) && (given == nullptr || given->info().consistentIndex > 0);
@@ -241,6 +250,7 @@ base::Result<bool> OutcomeReplay::State::readNewRecords(const ProgressCallback& 
         } else if (continues && type == storage::WalRecordType::entry) {
             const auto entry = storage::decodeWalEntry(seen.frame.data);
             continues = entry && entry->index == ++lastIndex;
+            if (continues) judgeMemberChange(*entry);
             if (continues && entry->index > store->store().consistentIndex()) apply(*entry);
         }
         return continues && !ended ? WalNext::goOn : WalNext::stop;

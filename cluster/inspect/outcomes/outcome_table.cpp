@@ -43,6 +43,11 @@ bool OutcomeTable::revokesKey(std::uint64_t index, std::string_view partOfKey) c
            });
 }
 
+void OutcomeTable::setMemberChange(const EntryOutcome& outcome, std::uint64_t term) {
+    const std::lock_guard lock(m_mutex);
+    m_memberChanges[{outcome.index, term}] = outcome;
+}
+
 void OutcomeTable::end(base::Text whyNoLater) {
     const std::lock_guard lock(m_mutex);
     m_coverage.whyNoLater = std::move(whyNoLater);
@@ -72,6 +77,11 @@ std::optional<EntryOutcome> OutcomeTable::outcome(std::uint64_t index) const {
         index, row.revision, row.changedKeys, row.branch, row.hasSpread ? 0 : row.count, m_errors[row.error]};
     outcome.mayChangeKeys = row.mayChangeKeys;
     outcome.mayBeRejected = row.mayBeRejected;
+    if (const auto change = m_memberChanges.find({index, std::prev(m_termStarts.upper_bound(index))->second});
+        change != m_memberChanges.end()) {
+        outcome.error = change->second.error;
+        outcome.mayBeRejected = change->second.mayBeRejected;
+    }
     if (row.hasSpread) outcome.maxRevision = row.count == UINT32_MAX ? kNoRevisionLimit : row.revision + row.count;
     if (index > m_consistentIndex)
         outcome.origin = index <= m_commit ? ChangeOrigin::walCommitted : ChangeOrigin::walBeyondCommit;

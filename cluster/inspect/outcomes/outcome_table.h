@@ -33,6 +33,9 @@ public:
     void restart(std::uint64_t firstIndex, std::int64_t startRevision, std::optional<base::Text> whyNoEarlier);
     void append(const EntryOutcome& outcome, std::uint64_t term);
     void addRevokedKey(std::uint64_t index, std::string_view key);  // which a lease revocation deleted, or may have
+    // A store does not know whether a membership change was rejected, so this overrides append() and outlasts
+    // restart().
+    void setMemberChange(const EntryOutcome& outcome, std::uint64_t term);
     void end(base::Text whyNoLater);
     // These two indexes decide the `origin` of each outcome.
     void setPositions(std::uint64_t consistentIndex, std::uint64_t commit);
@@ -60,6 +63,7 @@ private:
     std::vector<std::string> m_errors{std::string()};
     std::map<std::uint64_t, std::uint64_t> m_termStarts;
     std::map<std::uint64_t, std::vector<std::string>> m_revokedKeys;
+    std::map<std::pair<std::uint64_t, std::uint64_t>, EntryOutcome> m_memberChanges;  // by index and term
     std::uint64_t m_consistentIndex = 0, m_commit = 0;
 };
 

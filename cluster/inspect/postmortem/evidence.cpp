@@ -41,20 +41,6 @@ void describeLog(const MemberLog& log, bool exists, MemberReport& report) {
     }
 }
 
-wire::Membership storedMembership(DatabaseFile& database) {
-    wire::Membership membership;
-    database.scan(mvcc::Bucket::members, {}, {}, [&](std::string_view, std::string_view json) {
-        if (const auto member = wire::memberFromJson(json)) membership.members[member->id] = *member;
-        return true;
-    });
-    database.scan(mvcc::Bucket::membersRemoved, {}, {}, [&](std::string_view hex, std::string_view) {
-        if (const auto id = base::parseHexId(hex)) membership.removed.insert(*id);
-        return true;
-    });
-    membership.clusterVersion = database.get(mvcc::Bucket::cluster, "clusterVersion").value_or(std::string_view());
-    return membership;
-}
-
 bool isKubernetesRow(std::string_view record) {
     mvcc::KeyValueView kv;
     return mvcc::decodeKeyValue(record, kv) && isKubernetesKey(kv.key, kv.value);

@@ -3,6 +3,8 @@
 
 #include "cluster/inspect/postmortem/membership_history.h"
 
+#include "cluster/base/numbers.h"
+#include "cluster/inspect/database/database_file.h"
 #include "cluster/raft/conf/conf_change_codec.h"
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/snapshot/snapshot_files.h"
@@ -92,21 +94,27 @@ void notePublication(MembershipHistory& history, const wire::DecodedRequest& req
 
 }  // namespace
 
-bool applyMemberChange(Configuration& configuration, const raft::Entry& entry, const wire::Membership& stored) {
-    if (entry.type == raft::EntryType::confChangeV2) return applyJointChange(configuration, entry);
+base::Status applyMemberChange(Configuration& configuration, const raft::Entry& entry, const wire::Membership& stored,
+                               bool anyLearners) {
+    const base::Error invalid{base::Errc::invalidArgument, "invalid request"};
+    if (entry.type == raft::EntryType::confChangeV2)
+        return applyJointChange(configuration, entry) ? base::Status() : invalid;
     const auto change = raft::decodeConfChange(entry.data.view());
-    if (!change) return false;
+    if (!change) return invalid;
     const auto context =
         change->context.empty() ? wire::ConfChangeContext() : wire::confChangeContextFromJson(change->context.view());
-    if (!context) return false;
+    if (!context) return invalid;
     // The files do not record --max-learners, but the database shows which learners were accepted.
-    const bool accepted = stored.members.contains(change->nodeId) || stored.removed.contains(change->nodeId);
-    if (!wire::checkChange(configuration.membership, *change, *context, accepted ? std::numeric_limits<int>::max() : 1))
-        return false;
+    const bool accepted =
+        anyLearners || stored.members.contains(change->nodeId) || stored.removed.contains(change->nodeId);
+    if (auto checked = wire::checkChange(configuration.membership, *change, *context,
+                                         accepted ? std::numeric_limits<int>::max() : 1);
+        !checked)
+        return checked;
     changeRole(configuration.membership, change->type, change->nodeId);
     if (change->type != raft::ConfChangeType::removeNode)
         updateMember(configuration.membership.members[change->nodeId], context->member);
-    return true;
+    return {};
 }
 
 std::optional<wire::Member> publishedMember(const wire::DecodedRequest& request) {
@@ -181,6 +189,20 @@ std::vector<Configuration> MembershipHistory::from(raft::Index index) const {
     const Configuration* first = at(index);
     if (first == nullptr) return {};
     return {configurations.begin() + (first - configurations.data()), configurations.end()};
+}
+
+wire::Membership storedMembership(DatabaseFile& database) {
+    wire::Membership membership;
+    database.scan(mvcc::Bucket::members, {}, {}, [&](std::string_view, std::string_view json) {
+        if (const auto member = wire::memberFromJson(json)) membership.members[member->id] = *member;
+        return true;
+    });
+    database.scan(mvcc::Bucket::membersRemoved, {}, {}, [&](std::string_view hex, std::string_view) {
+        if (const auto id = base::parseHexId(hex)) membership.removed.insert(*id);
+        return true;
+    });
+    membership.clusterVersion = database.get(mvcc::Bucket::cluster, "clusterVersion").value_or(std::string_view());
+    return membership;
 }
 
 }  // namespace raftarium::inspect

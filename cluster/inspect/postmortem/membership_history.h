@@ -47,9 +47,12 @@ struct MembershipHistory {
     std::string clusterVersion;
 };
 
-// Applies a conf change entry, or returns false if every member rejects it. A second learner is accepted only if
-// `stored`, the membership in the database, knows it.
-bool applyMemberChange(Configuration& configuration, const raft::Entry& entry, const wire::Membership& stored);
+// Applies a conf change entry, or returns the error with which every member rejects it. A second learner is accepted
+// only if `stored`, the membership in the database, knows it, or with `anyLearners`.
+base::Status applyMemberChange(Configuration& configuration, const raft::Entry& entry, const wire::Membership& stored,
+                               bool anyLearners = false);
+class DatabaseFile;
+wire::Membership storedMembership(DatabaseFile& database);
 // Returns the ID, the name and the client URLs of the member that publishes itself with this request, if any.
 std::optional<wire::Member> publishedMember(const wire::DecodedRequest& request);
 // Copies the name and the URLs that `newer` has.
