@@ -23,9 +23,8 @@ bool listsAllWrites(const HistoryInfo& info, const EntryOutcome& outcome) {
 EntryEffect::EntryEffect(SharedHistory history, const EntryOutcome& outcome, const RequestKeys& request)
     : m_history(std::move(history)),
       m_isExact(outcome.knowsRevision() && !outcome.mayChangeKeys && !outcome.mayBeRejected) {
-    if (outcome.branch == TxnBranch::failure && m_isExact)
-        for (const std::string& key : request.compared)
-            addCompared(key, outcome.revision - (outcome.changedKeys ? 1 : 0));
+    if (outcome.branch == TxnBranch::failure)
+        addComparisons(request, m_isExact ? outcome.revision - (outcome.changedKeys ? 1 : 0) : 0);
     m_isComplete = !outcome.changedKeys && !outcome.mayChangeKeys;
     if (m_isComplete) return;
     // A stored row names its entry only if the history could prove it, and a replay may know more.
@@ -46,16 +45,12 @@ bool EntryEffect::isCertain(const HistoryVersion& version) const {
     return !version.uncertain || (m_isExact && version.origin == ChangeOrigin::walBeyondCommit);
 }
 
-void EntryEffect::addCompared(const std::string& key, std::int64_t revision) {
-    const StoreHistory::KeyRange keys = m_history->find(key, false);
-    const HistoryInfo& info = m_history->info();
-    if (keys.begin == keys.end) {
-        if (!info.partial && (info.completeFrom == 1 || revision >= info.compactRevision))
-            m_compared.emplace_back(key, nullptr);
-        return;
-    }
-    const StoreHistory::KeyState state = m_history->stateAt(keys.begin, revision);
-    if (state.certain) m_compared.emplace_back(key, state.put);
+void EntryEffect::addComparisons(const RequestKeys& request, std::int64_t revision) {
+    for (const std::string& message : request.compared)
+        m_compared.push_back(evaluateComparison(*m_history, message, revision));
+    // The transaction failed, so if all comparisons but one hold, that one is false.
+    const auto mayFail = [](const ComparisonResult& each) { return each.holds != true; };
+    if (std::ranges::count_if(m_compared, mayFail) == 1) std::ranges::find_if(m_compared, mayFail)->holds = false;
 }
 
 StoreHistory::KeyState EntryEffect::stateBefore(std::size_t position) const {
@@ -86,9 +81,12 @@ base::Status EntryEffect::readValue(const HistoryVersion* version, std::optional
 
 base::Result<KeyEffect> EntryEffect::at(std::size_t position) const {
     if (position >= m_versions.size()) {
-        const auto& [key, found] = m_compared[position - m_versions.size()];
-        KeyEffect effect{
-            .key = key, .kind = KeyEffect::Kind::compared, .revision = found && found->exact() ? found->revision : 0};
+        const ComparisonResult& comparison = m_compared[position - m_versions.size()];
+        const HistoryVersion* const found = comparison.found;
+        KeyEffect effect{.key = comparison.key,
+                         .kind = KeyEffect::Kind::compared,
+                         .revision = found && found->exact() ? found->revision : 0,
+                         .comparison = comparison};
         if (auto read = readValue(found, effect.before); !read) return read.error();
         return effect;
     }

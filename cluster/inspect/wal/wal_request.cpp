@@ -73,7 +73,7 @@ std::vector<KeyAccess> keyAccesses(const EntryPayload& payload) {
 }
 
 RequestKeys requestKeys(const EntryPayload& payload) {
-    constexpr std::uint32_t kTxnField = 6, kCompareField = 1, kKeyField = 3, kRangeEndField = 64;
+    constexpr std::uint32_t kTxnField = 6, kCompareField = 1;
     RequestKeys keys;
     const std::vector<KeyAccess> accesses = keyAccesses(payload);
     if (accesses.empty()) return keys;
@@ -82,9 +82,8 @@ RequestKeys requestKeys(const EntryPayload& payload) {
     };
     if (std::ranges::all_of(accesses, isFirstKey)) keys.onlyKey = accesses.front().key;
     for (base::FieldReader fields(protoBytes(payload.data, kTxnField)); fields.next();) {
-        if (fields.number() != kCompareField || !protoBytes(fields.bytes(), kRangeEndField).empty()) continue;
-        const std::string_view key = protoBytes(fields.bytes(), kKeyField);
-        if (std::ranges::count(keys.compared, key) == 0) keys.compared.emplace_back(key);
+        if (fields.number() == kCompareField && std::ranges::count(keys.compared, fields.bytes()) == 0)
+            keys.compared.emplace_back(fields.bytes());
     }
     return keys;
 }

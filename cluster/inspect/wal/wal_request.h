@@ -32,7 +32,7 @@ std::vector<KeyAccess> keyAccesses(const EntryPayload& payload);
 
 struct RequestKeys {
     std::string onlyKey{};                // set if the request names one key, and no range
-    std::vector<std::string> compared{};  // the single keys that a transaction tests, each once
+    std::vector<std::string> compared{};  // a transaction's Compare messages, each once
 };
 RequestKeys requestKeys(const EntryPayload& payload);
 

@@ -6,6 +6,7 @@
 #include "cluster/base/coding.h"
 #include "cluster/mvcc/index/read_snapshot.h"
 #include "cluster/mvcc/txn/api_error.h"
+#include "cluster/mvcc/txn/comparison.h"
 
 #include <algorithm>
 #include <array>
@@ -60,46 +61,6 @@ void sortPairs(const RangeOp& op, std::vector<KeyValueView>& pairs) {
     std::stable_sort(pairs.begin(), pairs.end(), [&](const KeyValueView& a, const KeyValueView& b) {
         return descending ? sortsBefore(op.sortTarget, b, a) : sortsBefore(op.sortTarget, a, b);
     });
-}
-
-bool resultHolds(CompareResult wanted, std::strong_ordering order) {
-    switch (wanted) {
-        case CompareResult::equal:
-            return order == 0;
-        case CompareResult::notEqual:
-            return order != 0;
-        case CompareResult::greater:
-            return order > 0;
-        case CompareResult::less:
-            return order < 0;
-        case CompareResult::unknown:
-            return true;
-    }
-    return true;
-}
-
-bool pairHolds(const Compare& compare, const KeyValueView& kv) {
-    std::strong_ordering order = std::strong_ordering::equal;
-    switch (compare.target) {
-        case CompareTarget::version:
-            order = kv.version <=> compare.number;
-            break;
-        case CompareTarget::create:
-            order = kv.createRevision <=> compare.number;
-            break;
-        case CompareTarget::mod:
-            order = kv.modRevision <=> compare.number;
-            break;
-        case CompareTarget::value:
-            order = kv.value <=> compare.value;
-            break;
-        case CompareTarget::lease:
-            order = kv.lease <=> compare.number;
-            break;
-        case CompareTarget::unknown:
-            break;
-    }
-    return resultHolds(compare.result, order);
 }
 
 // Visiting a range reads each key to compare it with the end, which is one cache miss after another. This function
@@ -278,7 +239,7 @@ base::Result<bool> RangeRead::holds(const Compare& compare) const {
     if (error) return *error;
     if (any) return all;
     // The key does not exist: a value cannot be compared, every number is 0.
-    return compare.target != CompareTarget::value && pairHolds(compare, KeyValueView());
+    return holdsWithoutKeys(compare);
 }
 
 }  // namespace raftarium::mvcc

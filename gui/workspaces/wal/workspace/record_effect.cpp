@@ -19,17 +19,36 @@ namespace {
 using base::Text;
 using inspect::KeyEffect;
 
+// Returns "version = 1 is false: it was 4".
+Text comparisonText(const inspect::ComparisonResult& comparison, const Text& foundValue) {
+    constexpr std::array kTargets{"version", "create_revision", "mod_revision", "value", "lease", "?"};
+    constexpr std::array kSigns{"=", ">", "<", "!=", "?"};
+    const auto operand = [&](std::int64_t number, const Text& value) -> base::TextValue {
+        if (comparison.target == mvcc::CompareTarget::value) return value;
+        return comparison.target == mvcc::CompareTarget::lease ? base::leaseIdText(number) : std::to_string(number);
+    };
+    Text text =
+        inspect::untranslated("{0} {1} {2}", {kTargets[static_cast<std::size_t>(comparison.target)],
+                                              kSigns[static_cast<std::size_t>(comparison.wanted)],
+                                              operand(comparison.number, inspect::storedValueText(comparison.value))});
+    if (comparison.isRange) text = {RAFTARIUM_TEXT("Effect", "{0} for all keys in the range"), {text}};
+    if (!comparison.holds) return {RAFTARIUM_TEXT("Effect", "the files do not show whether {0}"), {text}};
+    const Text verdict = *comparison.holds
+                             ? inspect::styled(inspect::TextStyle::good, Text{RAFTARIUM_TEXT("Effect", "true"), {}})
+                             : inspect::styled(inspect::TextStyle::bad, Text{RAFTARIUM_TEXT("Effect", "false"), {}});
+    if (comparison.isAbsent) return {RAFTARIUM_TEXT("Effect", "{0} is {1}: the key did not exist"), {text, verdict}};
+    if (comparison.found == nullptr || (*comparison.holds && comparison.wanted == mvcc::CompareResult::equal))
+        return {RAFTARIUM_TEXT("Effect", "{0} is {1}"), {text, verdict}};
+    return {RAFTARIUM_TEXT("Effect", "{0} is {1}: it was {2}"),
+            {text, verdict, operand(comparison.foundNumber, foundValue)}};
+}
+
 Text changeText(const KeyEffect& effect) {
     const auto valueText = [](const std::optional<std::string>& value) {
         return value ? inspect::storedValueText(*value) : Text{RAFTARIUM_TEXT("Effect", "an unknown value"), {}};
     };
     const Text before = valueText(effect.before), after = valueText(effect.after);
-    if (effect.kind == KeyEffect::Kind::compared && !effect.before)
-        return {RAFTARIUM_TEXT("Effect", "did not exist at the comparison"), {}};
-    if (effect.kind == KeyEffect::Kind::compared)
-        return {effect.revision != 0 ? RAFTARIUM_TEXT("Effect", "was {0} at the comparison, from revision {1}")
-                                     : RAFTARIUM_TEXT("Effect", "was {0} at the comparison"),
-                {before, effect.revision}};
+    if (effect.comparison) return comparisonText(*effect.comparison, before);
     Text text{RAFTARIUM_TEXT("Effect", "set to {0}"), {after}};
     if (effect.kind == KeyEffect::Kind::created) text = {RAFTARIUM_TEXT("Effect", "created as {0}"), {after}};
     if (effect.kind == KeyEffect::Kind::changed)
