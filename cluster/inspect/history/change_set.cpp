@@ -402,6 +402,10 @@ std::optional<base::Text> causeOf(const StoreHistory& history, const HistoryVers
     if (version.cause == DeletionCause::request) return base::Text{RAFTARIUM_TEXT("History", "delete request"), {}};
     if (version.cause == DeletionCause::range) return base::Text{RAFTARIUM_TEXT("History", "range deletion"), {}};
     if (version.cause == DeletionCause::unknown) return std::nullopt;
+    if (!history.user(version).empty())
+        return base::Text{history.lease(version) == 0 ? RAFTARIUM_TEXT("History", "its lease was revoked")
+                                                      : RAFTARIUM_TEXT("History", "lease {0} was revoked"),
+                          {base::leaseIdText(history.lease(version))}};
     if (history.lease(version) == 0)
         return base::Text{RAFTARIUM_TEXT("History", "its lease expired or was revoked"), {}};
     return base::Text{RAFTARIUM_TEXT("History", "lease {0} expired or was revoked"),

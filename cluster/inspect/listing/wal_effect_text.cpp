@@ -3,6 +3,8 @@
 
 #include "cluster/inspect/listing/wal_effect_text.h"
 
+#include "cluster/base/byte_text.h"
+
 namespace raftarium::inspect {
 
 namespace effect_text {
@@ -36,7 +38,8 @@ base::TextTemplate purposeOf(WalType type) {
         case WalType::noop:
             return RAFTARIUM_TEXT("Effect",
                                   "It changes no keys. A new leader appends an empty entry, because committing an "
-                                  "entry of its own term also commits all earlier ones.");
+                                  "entry of its own term also commits all earlier ones. A leader also leaves one in "
+                                  "place of a membership change that arrives while another is pending.");
         case WalType::v2Request:
             return RAFTARIUM_TEXT("Effect", "It belongs to etcd’s old v2 API, so it changes no v3 keys.");
         default:
@@ -52,7 +55,7 @@ base::TextTemplate whyNoChange(WalType type) {
     return RAFTARIUM_TEXT("Effect", "It changes no keys, so it creates no revision.");
 }
 
-Text changeText(WalType type, const EntryOutcome& outcome) {
+Text changeText(WalType type, const EntryOutcome& outcome, const std::string& user) {
     if (outcome.mayChangeKeys || (outcome.changedKeys && outcome.mayBeRejected))
         return {RAFTARIUM_TEXT("Effect", "The files do not show whether it changes any keys."), {}};
     if (!outcome.changedKeys && outcome.mayBeRejected)
@@ -65,13 +68,16 @@ Text changeText(WalType type, const EntryOutcome& outcome) {
         created = {RAFTARIUM_TEXT("Effect", "It creates one of the revisions {0} to {1}."),
                    {outcome.revision, outcome.maxRevision}};
     if (type != WalType::leaseRevoke) return created;
+    if (!user.empty())
+        return {RAFTARIUM_TEXT("Effect", "{1} revoked the lease, which deletes its keys. {0}"),
+                {created, base::byteText(user)}};
     return {RAFTARIUM_TEXT("Effect", "The lease expired or was revoked, which deletes its keys. {0}"), {created}};
 }
 
 }  // namespace
 }  // namespace effect_text
 
-base::Text effectSentence(WalType type, const std::optional<EntryOutcome>& outcome) {
+base::Text effectSentence(WalType type, const std::optional<EntryOutcome>& outcome, const std::string& user) {
     if (outcome && outcome->error == "rejected")  // the model does not know etcd's message
         return {
             RAFTARIUM_TEXT("Effect", "It changes nothing, because every node rejects it. The files do not show why."),
@@ -87,7 +93,7 @@ base::Text effectSentence(WalType type, const std::optional<EntryOutcome>& outco
                 {base::Text{effect_text::purposeOf(type), {}}}};
     if (!canChangeKeys(type)) return {effect_text::purposeOf(type), {}};
     if (!outcome) return {RAFTARIUM_TEXT("Effect", "Its effect is unknown."), {}};
-    const base::Text change = effect_text::changeText(type, *outcome);
+    const base::Text change = effect_text::changeText(type, *outcome, user);
     if (outcome->branch == TxnBranch::success)
         return {RAFTARIUM_TEXT("Effect", "All comparisons hold, so the success branch runs. {0}"), {change}};
     if (outcome->branch == TxnBranch::failure)

@@ -8,6 +8,6 @@
 
 namespace raftarium::inspect {
 
-base::Text effectSentence(WalType type, const std::optional<EntryOutcome>& outcome);
+base::Text effectSentence(WalType type, const std::optional<EntryOutcome>& outcome, const std::string& user = {});
 
 }  // namespace raftarium::inspect

@@ -55,17 +55,19 @@ constexpr FieldHelp kEnvelopeFieldHelp[] = {
     {"Entry.Term", RAFTARIUM_TEXT("WalField",
                                   "The term of the leader that created this entry. Two entries with the same index and "
                                   "term are the same entry on every node.")},
-    {"Entry.Index", RAFTARIUM_TEXT("WalField",
-                                   "The entry’s position in the log. If a later record has the same index, a new "
-                                   "leader has overwritten this entry.")},
-    {"Entry.Data", RAFTARIUM_TEXT("WalField",
-                                  "The command that every node applies once the entry is committed. It is empty in a "
-                                  "new leader’s first entry.")},
+    {"Entry.Index",
+     RAFTARIUM_TEXT("WalField",
+                    "The entry’s position in the log. If a later record has the same or a lower index, a new "
+                    "leader has overwritten this entry.")},
+    {"Entry.Data",
+     RAFTARIUM_TEXT("WalField",
+                    "The command that every node applies once the entry is committed. It is empty in a "
+                    "new leader’s first entry, and in place of a membership change that the leader dropped.")},
     {"HardState", RAFTARIUM_TEXT("WalField",
                                  "The term, vote and commit index that Raft must remember across a restart. Only the "
                                  "last HardState in the WAL counts.")},
     {"HardState.term", RAFTARIUM_TEXT("WalField",
-                                      "The highest term that this node has seen. It is fsynced before the node "
+                                      "This node’s current term. It is fsynced before the node "
                                       "responds, so the node never returns to an older term.")},
     {"HardState.vote", RAFTARIUM_TEXT("WalField",
                                       "The member that this node voted for in this term, or 0. Saving it keeps a "
@@ -111,9 +113,9 @@ constexpr FieldHelp kEnvelopeFieldHelp[] = {
     {"ConfChange.node_id ConfChangeSingle.node_id",
      RAFTARIUM_TEXT("WalField", "The ID of the member that this change is about.")},
     {"ConfChange.context ConfChangeV2.context",
-     RAFTARIUM_TEXT(
-         "WalField",
-         "Data that Raft passes on without reading it. etcd stores the member’s name and peer URLs here, as JSON.")},
+     RAFTARIUM_TEXT("WalField",
+                    "Data that Raft passes on without reading it. etcd stores the member’s peer URLs here, as JSON. "
+                    "Only the initial members also have a name here.")},
     {"ConfChangeV2", RAFTARIUM_TEXT("WalField",
                                     "A change of several members at once, through a joint configuration. Without any "
                                     "changes, it ends the joint configuration.")},
@@ -125,15 +127,17 @@ constexpr FieldHelp kEnvelopeFieldHelp[] = {
                                            "etcd’s wrapper for a request that goes through Raft. It holds one request, "
                                            "and a header that says who sent it.")},
     {"InternalRaftRequest.header",
-     RAFTARIUM_TEXT(
-         "WalField",
-         "Identifies the request and its user. Every node checks the user’s permissions when it applies the entry.")},
+     RAFTARIUM_TEXT("WalField",
+                    "Identifies the request and its user. Every node checks the user’s permissions when it applies the "
+                    "entry, except for lease grants, compactions and alarms.")},
     {"RequestHeader.username",
-     RAFTARIUM_TEXT("WalField", "The etcd user who sent the request. It is set only while authentication is enabled.")},
+     RAFTARIUM_TEXT("WalField",
+                    "The etcd user who sent the request. With --client-cert-auth, it can be the Common Name of the "
+                    "client’s certificate, even if authentication is disabled.")},
     {"RequestHeader.auth_revision",
      RAFTARIUM_TEXT("WalField",
                     "The revision of the users and roles when the request was authenticated. If they have changed "
-                    "since, the request is rejected.")},
+                    "since, a request on keys is rejected.")},
 };
 
 }  // namespace

@@ -29,6 +29,11 @@ bool includesKey(const KeyAccess& access, std::string_view text) {
     return text >= access.key && (text < access.rangeEnd || access.rangeEnd == std::string_view("\0", 1));
 }
 
+std::string_view userOfLogin(std::string_view entry) {
+    constexpr std::uint32_t kAuthenticateField = 1012, kNameField = 1;
+    return protoBytes(protoBytes(entryPayload(entry).data, kAuthenticateField), kNameField);
+}
+
 bool hasValue(const FieldDescriptor& field, const base::FieldReader& read, const std::string& value) {
     if (isSecret(field)) return false;
     if (read.isBytes()) return read.bytes() == value;
@@ -80,7 +85,7 @@ bool WalFilter::Condition::holds(const Record& record, const MemberNames& names)
                        (words.empty() || filter_match::hasValue(each, read, words.front()));
             });
         case Field::user:
-            return isEntry && userOfEntry(record.data) == text;
+            return isEntry && (userOfEntry(record.data) == text || filter_match::userOfLogin(record.data) == text);
         case Field::key:
         case Field::text:
             return holdsByContent(record, names);

@@ -12,6 +12,7 @@
 #include "cluster/inspect/load_progress.h"
 
 #include <absl/strings/ascii.h>
+#include <absl/strings/numbers.h>
 
 #include <algorithm>
 
@@ -195,10 +196,15 @@ base::Status WalFilter::Condition::addItem(std::string_view name, std::string_vi
         return {};
     }
     if (field == Field::lease) {
+        // `etcdctl -w json` prints the ID in decimal, which makes it too long to be read as hex.
+        std::int64_t decimal = 0;
+        const bool isDecimal = absl::SimpleAtoi(std::string(item), &decimal);
         const auto id = base::parseAnyLeaseId(item.starts_with("0x") ? item.substr(2) : item);
-        if (!id)
-            return filter_text::invalid({RAFTARIUM_TEXT("Wal", "\"lease:\" needs an ID in hex, not \"{0}\""), {item}});
-        ranges.emplace_back(static_cast<std::uint64_t>(*id), static_cast<std::uint64_t>(*id));
+        if (!id && !isDecimal)
+            return filter_text::invalid(
+                {RAFTARIUM_TEXT("Wal", "\"lease:\" needs an ID in hex or decimal, not \"{0}\""), {item}});
+        const auto number = static_cast<std::uint64_t>(id ? *id : decimal);
+        ranges.emplace_back(number, number);
         return {};
     }
     const auto range =

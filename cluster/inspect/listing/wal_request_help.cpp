@@ -39,7 +39,8 @@ constexpr FieldHelp kRequestFieldHelp[] = {
     {"DeleteRangeRequest.range_end RangeRequest.range_end Compare.range_end Permission.range_end "
      "AuthRoleRevokePermissionRequest.range_end",
      RAFTARIUM_TEXT("WalField",
-                    "The first key after the range. For a prefix, it is the prefix with its last byte raised by one, "
+                    "The first key after the range, or a single zero byte for no upper bound. For a prefix, it is the "
+                    "prefix with its last byte raised by one, "
                     "so /a/ ends at /a0.")},
     {"InternalRaftRequest.range RequestOp.request_range",
      RAFTARIUM_TEXT(
@@ -95,7 +96,7 @@ constexpr FieldHelp kRequestFieldHelp[] = {
     {"Compare.create_revision",
      RAFTARIUM_TEXT(
          "WalField",
-         "The number that the key’s create revision is compared with. Comparing with 0 asks whether the key exists.")},
+         "The number that the key’s create revision is compared with. It equals 0 if the key does not exist.")},
     {"Compare.mod_revision", RAFTARIUM_TEXT("WalField",
                                             "The number that the key’s mod revision is compared with. Equality means "
                                             "that nobody has changed the key since the client read it.")},
@@ -118,14 +119,16 @@ constexpr FieldHelp kRequestFieldHelp[] = {
     {"InternalRaftRequest.lease_grant",
      RAFTARIUM_TEXT("WalField",
                     "Creates a lease. Keepalives are not logged, because only the leader tracks the remaining time.")},
-    {"LeaseGrantRequest.TTL", RAFTARIUM_TEXT("WalField", "How many seconds the lease lasts without a keepalive.")},
+    {"LeaseGrantRequest.TTL", RAFTARIUM_TEXT("WalField",
+                                             "How many seconds the lease lasts without a keepalive. A TTL below the "
+                                             "minimum, 2 seconds by default, is raised when it is applied.")},
     {"LeaseGrantRequest.ID", RAFTARIUM_TEXT("WalField",
                                             "The ID of the new lease, in hex. It is chosen before the request is "
                                             "logged, so that all nodes use the same one.")},
     {"InternalRaftRequest.lease_revoke",
      RAFTARIUM_TEXT("WalField",
                     "Ends a lease and deletes its keys, all in one revision. The leader logs the same request when a "
-                    "lease expires, so the WAL cannot show which happened.")},
+                    "lease expires, so only a user other than root shows that a client revoked it.")},
     {"LeaseRevokeRequest.ID",
      RAFTARIUM_TEXT("WalField",
                     "The lease to end. The request does not list its keys, because every node knows them.")},
@@ -139,9 +142,11 @@ constexpr FieldHelp kRequestFieldHelp[] = {
      RAFTARIUM_TEXT(
          "WalField",
          "The seconds that the lease had left. A keepalive resets this to 0, which stands for the full TTL.")},
-    {"InternalRaftRequest.alarm", RAFTARIUM_TEXT("WalField",
-                                                 "Raises, disarms or lists alarms. It goes through the log, so all "
-                                                 "nodes start rejecting writes at the same entry.")},
+    {"InternalRaftRequest.alarm",
+     RAFTARIUM_TEXT(
+         "WalField",
+         "Raises, disarms or lists alarms. It goes through the log, so all "
+         "nodes start rejecting writes at the same entry. Under NOSPACE, deletions and lease revocations still pass.")},
     {"AlarmRequest.action", RAFTARIUM_TEXT("WalField", "Whether the request lists, raises or disarms alarms.")},
     {"AlarmRequest.memberID",
      RAFTARIUM_TEXT("WalField", "The member that has the problem. Its alarm affects the whole cluster.")},
@@ -157,19 +162,20 @@ constexpr FieldHelp kRequestFieldHelp[] = {
     {"InternalRaftRequest.auth_status",
      RAFTARIUM_TEXT("WalField",
                     "Asks whether authentication is enabled. etcd logs this read so that the response is up to date.")},
-    {"InternalRaftRequest.authenticate",
-     RAFTARIUM_TEXT("WalField",
-                    "A login. It is logged so that every node accepts the token that the client receives.")},
+    {"InternalRaftRequest.authenticate", RAFTARIUM_TEXT("WalField",
+                                                        "A login. It is logged so that every node accepts the client’s "
+                                                        "simple token. A JWT is valid on every node anyway.")},
     {"InternalAuthenticateRequest.name", RAFTARIUM_TEXT("WalField", "The user who logs in.")},
     {"InternalAuthenticateRequest.password AuthUserAddRequest.password AuthUserChangePasswordRequest.password",
      RAFTARIUM_TEXT("WalField",
-                    "The password, which Raftarium never shows. Older releases of etcd log it as plain text, and newer "
+                    "The password, which the app never shows. Older releases of etcd log it as plain text, and newer "
                     "ones leave it empty.")},
     {"InternalAuthenticateRequest.simple_token",
-     RAFTARIUM_TEXT("WalField", "The random part of the token that the client receives. Raftarium never shows it.")},
+     RAFTARIUM_TEXT("WalField",
+                    "The random part of a simple token, which a JWT does not use. The app never shows it.")},
     {"AuthUserAddRequest.hashedPassword AuthUserChangePasswordRequest.hashedPassword",
      RAFTARIUM_TEXT("WalField",
-                    "The bcrypt hash of the password, computed once so that all nodes store the same one. Raftarium "
+                    "The bcrypt hash of the password, computed once so that all nodes store the same one. The app "
                     "never shows it.")},
     {"InternalRaftRequest.auth_user_add",
      RAFTARIUM_TEXT("WalField", "Creates a user, who has no permissions until it is granted a role.")},
@@ -180,11 +186,13 @@ constexpr FieldHelp kRequestFieldHelp[] = {
     {"UserAddOptions.no_password",
      RAFTARIUM_TEXT("WalField", "If true, the user has no password, and can log in only with a client certificate.")},
     {"InternalRaftRequest.auth_user_delete",
-     RAFTARIUM_TEXT("WalField", "Deletes a user, whose tokens then stop working.")},
+     RAFTARIUM_TEXT("WalField", "Deletes a user, whose requests are then denied.")},
     {"InternalRaftRequest.auth_user_get",
      RAFTARIUM_TEXT("WalField", "Reads a user’s roles. etcd logs this read so that the response is up to date.")},
     {"InternalRaftRequest.auth_user_change_password",
-     RAFTARIUM_TEXT("WalField", "Changes a user’s password. The user must then log in again.")},
+     RAFTARIUM_TEXT("WalField",
+                    "Changes a user’s password. It revokes the user’s simple tokens. A JWT is not revoked, but its old "
+                    "auth revision fails requests on keys.")},
     {"InternalRaftRequest.auth_user_grant_role",
      RAFTARIUM_TEXT("WalField", "Gives a user a role, and so that role’s permissions.")},
     {"InternalRaftRequest.auth_user_revoke_role", RAFTARIUM_TEXT("WalField", "Takes a role away from a user.")},

@@ -78,4 +78,14 @@ std::optional<std::size_t> WalOverview::recordOfEntry(std::uint64_t index, std::
     return m_entries.recordAt(run->firstEntry + static_cast<std::size_t>(index - run->firstIndex));
 }
 
+std::vector<std::pair<std::uint64_t, std::uint64_t>> WalOverview::skippedEntries() const {
+    std::vector<std::pair<std::uint64_t, std::uint64_t>> skipped;
+    for (std::size_t i = 1; i < m_runs.size(); ++i) {
+        const std::uint64_t first = m_runs[i - 1].firstIndex + m_runs[i - 1].count, next = m_runs[i].firstIndex;
+        if (first < next && std::ranges::count(m_gaps, next - 1, &Gap::snapshotIndex) > 0)
+            skipped.emplace_back(first, next - 1);
+    }
+    return skipped;
+}
+
 }  // namespace raftarium::inspect

@@ -33,6 +33,8 @@ public:
     const WalMark& hardState() const { return m_hardState; }                    // the last one
     std::uint64_t firstIndex() const { return m_firstIndex; }                   // 0 if there are no entries
     std::uint64_t lastIndex() const { return m_overwrites.lastIndex(); }
+    // Returns the first and last index of each stretch that a snapshot from the leader skipped.
+    std::vector<std::pair<std::uint64_t, std::uint64_t>> skippedEntries() const;
     bool isOverwritten(const WalMark& mark) const;
     WalEvidence evidenceOf(const WalMark& mark) const;
     // Returns the term of the final log's entry, or 0 if it has none or a leader's snapshot has taken its place.

@@ -38,6 +38,7 @@ Rectangle {
     readonly property string leaseText: counting ? qsTr("Lease expires in %1 s").arg(leaseSeconds)
         : row.leaseState === VersionList.Checkpointed ? qsTr("%1 s left at last checkpoint").arg(leaseSeconds)
         : row.leaseState === VersionList.Granted ? qsTr("Granted TTL %1 s").arg(leaseSeconds)
+        : row.leaseState === VersionList.Revoked && tombstone && row.user.length > 0 ? qsTr("Lease revoked")
         : row.leaseState === VersionList.Revoked ? qsTr("Lease expired or revoked")
         : row.leaseState === VersionList.Unknown ? qsTr("Remaining time unknown") : ""
     // The user and the lease share a line if both fit.

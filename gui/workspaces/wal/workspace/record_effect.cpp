@@ -231,7 +231,7 @@ void RecordEffect::describeRequest(const inspect::WalMark& mark) {
         m_text = outcomes->whyUnknown(mark.index, mark.term);
         return;
     }
-    m_text = say(inspect::effectSentence(summary->type, outcome));
+    m_text = say(inspect::effectSentence(summary->type, outcome, summary->user));
     if (!m_isCommitted) m_text = tr("If it commits: %1").arg(m_text);
     if (outcome && (outcome->changedKeys || outcome->mayChangeKeys || outcome->branch == inspect::TxnBranch::failure))
         findKeys(mark, *outcome, summary->keys);

@@ -29,6 +29,8 @@ QList<WalSpan> WalStatus::summary() const {
         add(tr("entries %1–%2 in %n terms", nullptr, static_cast<int>(overview.terms().size()))
                 .arg(overview.firstIndex())
                 .arg(overview.lastIndex()));
+    for (const auto& [first, last] : overview.skippedEntries())
+        add(tr("%1–%2 only in a snapshot").arg(first).arg(last));
     const inspect::WalMark& state = overview.hardState();
     if (state.term != 0) add(tr("recorded commit %1").arg(state.index));
     if (state.vote != 0 && !m_brief)
