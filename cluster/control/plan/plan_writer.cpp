@@ -264,4 +264,25 @@ WriteResult writePlan(WritePlan& plan, const client::ClientOptions& servers, con
     return result;
 }
 
+base::Status checkRequestSize(const WritePlan& plan, const client::ClientOptions& servers) {
+    constexpr std::size_t kDefaultLimitBytes = 3 << 19, kGrpcAllowanceBytes = 512 << 10;
+    const auto bytesOf = [&plan](const WriteStep& step) {
+        const auto& value = step.chosenState().value;
+        return value && isWritten(plan.kindOf(step)) ? step.key.size() + value->size() : 0;
+    };
+    const auto largest = std::ranges::max_element(plan.steps, {}, bytesOf);
+    if (largest == plan.steps.end() || bytesOf(*largest) < kDefaultLimitBytes) return {};
+    // etcd does not report --max-request-bytes, but rejects even a read that exceeds it by the allowance.
+    client::RangeOptions options;
+    options.serializable = options.countOnly = true;
+    const auto read =
+        client::EtcdClient::create(servers)->range(std::string(bytesOf(*largest) + kGrpcAllowanceBytes, 'x'), options);
+    if (read || !client::isTooLarge(read.error())) return {};
+    return base::sayError(base::Errc::invalidArgument,
+                          {RAFTARIUM_TEXT("Plan",
+                                          "the key \"{0}\" and its value take {1} bytes, which is too large for the "
+                                          "cluster. Leave the key out, or raise --max-request-bytes"),
+                           {base::byteTextBegin(largest->key, kKeyBytesInError), bytesOf(*largest)}});
+}
+
 }  // namespace raftarium::control

@@ -28,4 +28,7 @@ base::Status checkWritable(const WritePlan& plan);
 WriteResult writePlan(WritePlan& plan, const client::ClientOptions& servers, const Progress& progress = {},
                       OnConflict onConflict = OnConflict::skipKey);
 
+// Fails if the cluster would reject the plan's largest write for its size. It writes nothing.
+base::Status checkRequestSize(const WritePlan& plan, const client::ClientOptions& servers);
+
 }  // namespace raftarium::control

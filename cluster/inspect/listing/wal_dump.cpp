@@ -7,6 +7,7 @@
 #include "cluster/inspect/database/member_files.h"
 #include "cluster/inspect/listing/wal_filter.h"
 #include "cluster/inspect/listing/wal_lines.h"
+#include "cluster/inspect/listing/wal_tree.h"
 #include "cluster/inspect/wal/local_files.h"
 #include "cluster/inspect/wal/wal_files.h"
 #include "cluster/inspect/wal/wal_marks.h"
@@ -192,6 +193,21 @@ private:
         return shown ? problems() : shown;
     }
 
+    static WalRecordInfo masked(WalRecordInfo record) {
+        const std::vector<bool> hidden = walTree(record, {}).hidden;
+        for (std::size_t i = 0; i < hidden.size(); ++i)
+            if (hidden[i]) record.raw[i] = '*';
+        return record;
+    }
+
+    void warnOfSecret(const WalRecordInfo& record) {
+        if (m_hasWarned || !m_options.onSecret) return;
+        const bool mayHaveSecret = walTypeOf(record.kind, record.dataBytes()) == WalType::auth ||
+                                   record.dataBytes().find("Secret") != std::string_view::npos;
+        m_hasWarned = mayHaveSecret && masked(record).raw != record.raw;
+        if (m_hasWarned) m_options.onSecret();
+    }
+
     base::Status json() {
         const auto text = [](const nlohmann::json& json) {
             return json.dump(2, ' ', false, nlohmann::json::error_handler_t::replace);
@@ -206,7 +222,8 @@ private:
             return begun;
         bool first = true;
         auto shown = records([&](const WalRecordInfo& record, const WalMark& mark) {
-            nlohmann::json json = recordJson(record);
+            nlohmann::json json = recordJson(m_options.masksSecrets ? masked(record) : record);
+            if (!m_options.masksSecrets) warnOfSecret(record);
             if (m_options.summary) addSummaryJson(record, m_log.annotate(mark, record.dataBytes()), json);
             return m_out.add(inList(json, std::exchange(first, false)));
         });
@@ -269,7 +286,7 @@ private:
     DumpOutput m_out;
     std::vector<WalProblem> m_problems;
     WalPosition m_end;
-    bool m_hasMatch = false;
+    bool m_hasMatch = false, m_hasWarned = false;
 };
 
 }  // namespace

@@ -66,6 +66,7 @@ std::optional<base::Text> otherRecordText(WalRecordKind kind, std::string_view d
     if (kind == WalRecordKind::crc) return base::Text{RAFTARIUM_TEXT("Wal", "CRC seed"), {}};
     if (kind == WalRecordKind::snapshot) return snapshotRecordText(data, names);
     if (kind == WalRecordKind::metadata) {
+        if (data.empty()) return base::Text{RAFTARIUM_TEXT("Wal", "no metadata"), {}};
         const auto metadata = storage::decodeWalMetadata(data);
         if (!metadata) return std::nullopt;
         return base::Text{RAFTARIUM_TEXT("Wal", "node {0}, cluster {1}"),

@@ -4,6 +4,7 @@
 #include "cluster/inspect/values/change_summary.h"
 
 #include "cluster/base/byte_text.h"
+#include "cluster/base/text_encoding.h"
 #include "cluster/inspect/values/compare_lines.h"
 #include "cluster/inspect/values/field_changes.h"
 #include "cluster/inspect/values/numbered_fields.h"
@@ -92,6 +93,16 @@ base::Text ofText(const std::string& before, const std::string& after) {
             {std::ranges::count(changes, '+', &LineChange::sign), std::ranges::count(changes, '-', &LineChange::sign)}};
 }
 
+// Returns the value if it is text in any encoding. UTF-16 is converted, and other bytes stay as they are.
+std::optional<std::string> asText(const std::string& value) {
+    if (values::looksLikeText(value)) return value;
+    std::string text = base::decodeText(value);
+    const auto isControl = [](unsigned char byte) {
+        return byte < ' ' && byte != '\t' && byte != '\n' && byte != '\r' && byte != '\x1b';
+    };
+    return std::ranges::any_of(text, isControl) ? std::nullopt : std::optional(std::move(text));
+}
+
 struct Lines {
     explicit Lines(const std::string* value) {
         if (!value) return;
@@ -102,12 +113,14 @@ struct Lines {
             shown.push_back(line.secret ? line.text.substr(0, line.valueColumn) + "***" : line.text);
         }
         if (!compared.empty()) return;
-        if (!decoded.kind.empty() || !values::looksLikeText(*value)) {
+        const auto text =
+            decoded.kind.empty() && decoded.format != ValueFormat::encrypted ? asText(*value) : std::nullopt;
+        if (!text) {
             compared = {*value};
             shown = {"(" + std::to_string(value->size()) + " bytes)"};
             return;
         }
-        compared = absl::StrSplit(*value, '\n');
+        compared = absl::StrSplit(*text, '\n');
         for (const std::string& line : compared) shown.push_back(base::byteText(line));
     }
     std::vector<std::string> compared, shown;

@@ -40,7 +40,10 @@ bool parseRecord(std::string_view record, WalFrame& frame, std::size_t& size) {
     frame.hasData = frame.type != static_cast<std::int64_t>(WalRecordType::crc);
     frame.data = {};
     if (frame.hasData) {
-        const auto length = take('\x1a');
+        // Programs other than etcd, such as its raftexample, write a metadata record without the data field.
+        const bool isOmitted =
+            frame.type == static_cast<std::int64_t>(WalRecordType::metadata) && !rest.starts_with('\x1a');
+        const auto length = isOmitted ? std::optional<std::uint64_t>(0) : take('\x1a');
         if (!length || *length > rest.size()) return false;
         frame.dataOffset = frame.offset + 8 + (record.size() - rest.size());
         frame.data = rest.substr(0, static_cast<std::size_t>(*length));

@@ -131,6 +131,7 @@ base::Status WalCollector::add(const WalFrame& frame) {
 base::Status WalCollector::addMetadata(const WalFrame& frame) {
     const auto metadata = decodeWalMetadata(frame.data);
     if (!metadata) return damage("cannot decode the metadata record");
+    if (frame.data.empty()) return damage("the metadata record names no member, so etcd did not write this log");
     if (m_metadata && (m_metadata->nodeId != metadata->nodeId || m_metadata->clusterId != metadata->clusterId)) {
         return damage("the metadata record has a different member or cluster ID than the first one");
     }

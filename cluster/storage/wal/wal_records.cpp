@@ -124,6 +124,7 @@ void WalEncoder::addSnapshotMark(const WalSnapshotMark& mark) {
 }
 
 std::optional<WalMetadata> decodeWalMetadata(std::string_view data) {
+    if (data.empty()) return WalMetadata{0, 0};
     std::string_view rest;
     const auto values = leadingFields<2>(data, rest);
     if (!values || !rest.empty()) return std::nullopt;

@@ -163,6 +163,7 @@ base::Status runKeysCommand(Commands& commands, const KeysArguments& arguments) 
     KeysReport report{*plan, servers->endpoints, localTargetOf(commands), arguments.dryRun};
     if (!arguments.dryRun) report.result = writeKeys(*plan, *servers, interrupt.token());
     const base::Status printed = print(*json ? report.json() : report.text());
+    if (auto fits = arguments.dryRun ? control::checkRequestSize(*plan, *servers) : base::Status(); !fits) return fits;
     const base::Status status = statusOfKeysRun(*plan, report.result);
     return status ? printed : status;
 }

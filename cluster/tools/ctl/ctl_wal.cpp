@@ -93,6 +93,9 @@ void addWalCommands(Commands& commands) {
     dump->add_option("--filter", options->filter,
                      "Print only matching records, such as 'type:txn -key:/a OR result:denied'. The conditions are "
                      "text, key:, type:, result:, user:, lease:, rev:, term:, index:, size: and field:NAME=VALUE");
+    dump->add_flag(
+        "--mask-secrets", options->masksSecrets,
+        "With -w json, replace passwords, their hashes, tokens and the values of Kubernetes Secrets with asterisks");
     dump->add_option("--start-index", options->startIndex, "Index of the first entry to print");
     dump->add_option("--end-index", options->endIndex, "Stop before the entry with this index");
     dump->add_option("--entry-type", *types, "Print only entries of these types, such as IRRPut,ConfigChange");
@@ -104,6 +107,11 @@ void addWalCommands(Commands& commands) {
         if (path->empty() && options->walDir.empty()) return usage(commands.needsOf(dump));
         options->json = *format == Format::json;
         options->onAdvice = [](const std::string& advice) { db::printNote("Note: no record matches. " + advice); };
+        options->onSecret = [] {
+            db::printNote(
+                "Warning: \"data\" contains passwords, password hashes, tokens or Kubernetes Secrets; add "
+                "--mask-secrets before you share this output");
+        };
         options->entryTypes = splitList(*types);
         const auto damaged =
             inspect::dumpWal(*path, *options, [](std::string_view piece) { return print(std::string(piece)); });
