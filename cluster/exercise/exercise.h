@@ -71,7 +71,8 @@ struct Puzzle {
 };
 
 struct Exercise {
-    std::string name;  // the file name without its extension
+    std::string name;      // the file name without its extension
+    std::string warnings;  // see YamlReader
     // A digest of the cluster and its preparation. Recordings store it, so the way it is computed must never change.
     std::string fingerprint;
     // A digest of the goals' conditions. It distinguishes exercises that have the same fingerprint.

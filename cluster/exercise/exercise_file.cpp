@@ -41,6 +41,12 @@ Steps readSteps(YamlReader& yaml, const YAML::Node& list) {
     return out;
 }
 
+bool addsMember(const Steps& steps) {
+    const auto adds = [](const lesson::Command& command) { return command.action<control::AddNode>() != nullptr; };
+    return std::ranges::any_of(steps,
+                               [&](const lesson::Step& step) { return std::ranges::any_of(step.commands, adds); });
+}
+
 lesson::Expression readCondition(YamlReader& yaml, StepReader& reader, const YAML::Node& item) {
     if (item["when"]) return reader.expression(item["when"]);
     yaml.note(item, "\"when\" is missing; add a condition such as \"running == 3\"");
@@ -125,19 +131,22 @@ base::Result<Exercise> parseExercise(const std::string& text, const std::string&
     StepReader reader(yaml);
     reader.chooseLanguages(root["title"]);
     out.title = reader.requiredText(root, "title", StepReader::kTitle);
-    readGoals(yaml, reader, root, out);
-    out.task = reader.requiredText(root, "task", kTaskColumns);
-    for (const YAML::Node& item : yaml.list(root, "hints"))
-        out.hints.push_back(reader.localizedText(item, StepReader::kProse));
-    if (yaml.flag(root, "turns", false)) {
-        out.puzzle = readPuzzle(yaml, reader, root, out);
-    } else {
+    const bool isPuzzle = yaml.flag(root, "turns", false);
+    if (!isPuzzle) {
         rejectPuzzleKeys(yaml, root);
         out.preparation = readSteps(yaml, root["prepare"]);
         for (const YAML::Node& script : yaml.list(root, "solutions")) out.solutions.push_back(readSteps(yaml, script));
         for (const YAML::Node& script : yaml.list(root, "mistakes")) out.mistakes.push_back(readSteps(yaml, script));
     }
+    if (!addsMember(out.preparation) && std::ranges::none_of(out.solutions, addsMember))
+        reader.setClusterSize(out.cluster.nodes);
+    readGoals(yaml, reader, root, out);
+    out.task = reader.requiredText(root, "task", kTaskColumns);
+    for (const YAML::Node& item : yaml.list(root, "hints"))
+        out.hints.push_back(reader.localizedText(item, StepReader::kProse));
+    if (isPuzzle) out.puzzle = readPuzzle(yaml, reader, root, out);
     if (!yaml.good()) return yaml.error();
+    out.warnings = yaml.warnings();
     out.fingerprint = fingerprintOf(out);
     out.goalsDigest = goalsDigestOf(out);
     return out;

@@ -3,6 +3,7 @@
 
 #include "cluster/lesson/expression.h"
 
+#include "cluster/base/byte_text.h"
 #include "cluster/lesson/facts.h"
 
 #include <absl/strings/ascii.h>
@@ -16,6 +17,9 @@ namespace raftarium::lesson {
 namespace {
 
 constexpr int kDepthMax = 40;  // of parentheses, because the parser is recursive
+
+constexpr int kOperatorsMax = 1000;  // a chain of operators makes a tree as deep as it is long
+constexpr std::size_t kQuotedBytesMax = 300;
 
 // A node name such as n1 or n12 is a string even without quotes.
 bool isMemberName(std::string_view word) {
@@ -70,7 +74,8 @@ public:
         out.m_root = condition();
         if (m_problem.empty() && !m_word.empty()) fail("\"" + m_word + "\" is not expected here");
         if (!m_problem.empty())
-            return base::Error{base::Errc::invalidArgument, "in \"" + out.m_text + "\": " + m_problem};
+            return base::Error{base::Errc::invalidArgument,
+                               "in \"" + base::byteTextEnds(out.m_text, kQuotedBytesMax) + "\": " + m_problem};
         return out;
     }
 
@@ -115,6 +120,8 @@ private:
         Part left = read();
         while (std::find(signs.begin(), signs.end(), m_word) != signs.end()) {
             Part both{Kind::operation, {}, m_word, {}};
+            if (++m_operators > kOperatorsMax)
+                fail("a condition can have at most " + std::to_string(kOperatorsMax) + " operators");
             next();
             both.parts.push_back(std::move(left));
             both.parts.push_back(read());
@@ -188,7 +195,7 @@ private:
 
     std::string_view m_text;
     std::size_t m_at = 0;
-    int m_depth = 0;
+    int m_depth = 0, m_operators = 0;
     std::string m_word, m_problem;
 };
 

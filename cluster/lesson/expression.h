@@ -45,6 +45,8 @@ public:
     std::string answers(const observe::ClusterState& state, const Names& names) const;
     // The remembered names that it uses.
     std::vector<std::string> names() const;
+    // Describes each role, state or node that it names, but that cannot occur. `nodes` is 0 if members may be added.
+    std::vector<std::string> impossibleNames(int nodes) const;
     bool usesFacts() const { return hasFact(m_root); }  // otherwise its value does not depend on the cluster
     // The facets that its facts need.
     observe::FacetSet facets() const { return facetsOf(m_root); }

@@ -119,7 +119,8 @@ struct Misconception {
 };
 
 struct Lesson {
-    std::string name;  // the file name without its extension
+    std::string name;      // the file name without its extension
+    std::string warnings;  // see YamlReader
     // The position in the course, such as 2.3. A lesson with part 0 is not listed, but can be opened by name.
     int part = 0, place = 0;
     int number = 0;  // its position before the course had parts; the lesson can still be opened by it

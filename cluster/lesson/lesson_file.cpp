@@ -176,6 +176,7 @@ base::Result<Lesson> parseLesson(const std::string& text, const std::string& fil
     readEngine(steps, yaml, root, lesson);
     readExtras(steps, yaml, root, lesson);
     if (!yaml.good()) return yaml.error();
+    lesson.warnings = yaml.warnings();
     return lesson;
 }
 

@@ -30,6 +30,7 @@ void StepReader::declareName(const YAML::Node& where, const std::string& name) {
 }
 
 void StepReader::checkNames(const YAML::Node& where, const Expression& expression) {
+    for (const std::string& problem : expression.impossibleNames(m_clusterSize)) m_yaml.warn(where, problem);
     for (const std::string& name : expression.names())
         if (!m_known.contains(name))
             m_yaml.note(where, "unknown name \"" + name + "\": no earlier step remembers it, and it is " +

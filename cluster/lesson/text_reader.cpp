@@ -24,7 +24,7 @@ std::size_t widthOf(std::string_view text) {
 }  // namespace
 
 void StepReader::chooseLanguages(const YAML::Node& title) {
-    m_singleLanguage = title && (title.IsScalar() || (title.IsMap() && !(title["en"] && title["zh_CN"])));
+    m_singleLanguage = !title || !title.IsMap() || !(title["en"] && title["zh_CN"]);
 }
 
 std::string StepReader::oneText(const YAML::Node& text, std::size_t maxWidth, std::set<std::string>& found) {

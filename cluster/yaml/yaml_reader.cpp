@@ -25,7 +25,10 @@ std::optional<YAML::Node> YamlReader::load(const std::string& text) {
     // A lookalike character often causes a syntax error only on a later line.
     const auto odd = oddCharactersOf(m_text);
     if (odd.empty() || odd.front().first > document.errorLine)
-        note(document.errorLine, "invalid YAML: " + document.error);
+        note(document.errorLine, "invalid YAML: " + document.error +
+                                     (document.error == YAML::ErrorMsg::MAP_VALUE
+                                          ? "; check the indentation, and put a text that contains a colon in quotes"
+                                          : ""));
     return std::nullopt;
 }
 
@@ -34,6 +37,10 @@ YAML::Node YamlReader::field(const YAML::Node& map, const char* key) {
 }
 
 void YamlReader::note(int line, const std::string& problem) { m_problems.emplace_back(line, problem); }
+
+void YamlReader::warn(const YAML::Node& where, const std::string& problem) {
+    m_warnings += m_file + ":" + std::to_string(lineOf(where)) + ": warning: " + problem + "\n";
+}
 
 base::Error YamlReader::error() {
     const auto odd = oddCharactersOf(m_text);

@@ -28,6 +28,9 @@ public:
 
     void note(const YAML::Node& where, const std::string& problem) { note(lineOf(where), problem); }
     void note(int line, const std::string& problem);
+    // A warning does not reject the file.
+    void warn(const YAML::Node& where, const std::string& problem);
+    const std::string& warnings() const { return m_warnings; }  // one line for each
     bool good() const { return m_problems.empty(); }
     base::Error error();  // lists all problems by line, with any lookalike characters
 
@@ -46,7 +49,7 @@ public:
     bool flag(const YAML::Node& map, const char* key, bool otherwise);
 
 private:
-    std::string m_file, m_text;
+    std::string m_file, m_text, m_warnings;
     std::vector<std::pair<int, std::string>> m_problems;
 };
 

@@ -54,7 +54,8 @@ const Form* formOf(const std::string& verb) {
 base::Error unknownMove(const std::string& verb) {
     Words verbs;
     for (const Form& form : kForms) verbs.emplace_back(form.verb);
-    return invalid("unknown move \"" + verb + "\"; the moves are " + absl::StrJoin(verbs, ", "));
+    return invalid("unknown move \"" + verb + "\"; the moves are " + absl::StrJoin(verbs, ", ") +
+                   ". A client's request names its node, as in \"at n1 put x 1\"");
 }
 
 base::Result<Words> readWords(std::string_view line) {

@@ -62,7 +62,7 @@ base::Status checkExercise(const ExerciseArguments& arguments) {
     const auto one = exercise::findExercise(arguments.name);
     if (!one) return one.error();
     return print(absl::StrCat(one->name, ": valid; goals: ", one->goals.size(), ", solutions: ", countSolutions(*one),
-                              ", mistakes: ", countMistakes(*one), "\n"));
+                              ", mistakes: ", countMistakes(*one), "\n", one->warnings));
 }
 
 std::string instructions(const Exercise& task, const control::ClusterSpec& spec, const exercise::Grader& grader,

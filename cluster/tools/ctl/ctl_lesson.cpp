@@ -98,6 +98,7 @@ base::Status checkLessons(const LessonArguments& arguments) {
     for (const Lesson& one : *lessons) {
         out += one.name + ": valid, " + std::to_string(one.steps.size()) + " steps, " +
                std::to_string(one.questions()) + (one.questions() == 1 ? " question\n" : " questions\n");
+        out += one.warnings;
         for (const lesson::Advice& advice : lesson::adviceOn(one))
             out += one.name + ".yaml:" + std::to_string(advice.fileLine) + ": suggestion: " + advice.text + "\n";
     }
