@@ -20,12 +20,14 @@ public:
     KeyPastReader(EtcdClient& client, const std::string& key, std::size_t max, bool values)
         : m_client(client), m_key(key), m_max(max), m_values(values) {}
 
-    base::Result<KeyPast> read(const KeyPast* known, std::int64_t scanFrom) {
+    base::Result<KeyPast> read(const KeyPast* known, std::int64_t scanFrom, std::int64_t upTo) {
+        m_past.upTo = m_past.searchedTo = upTo;
         if (known && known->confirmed && !known->whole && known->changes.size() < m_max &&
             known->searchedFrom > scanFrom)
             known = nullptr;  // the caller now wants more than it has
         const std::int64_t knownTo = known ? known->searchedTo : 0;
-        if (auto current = readVersions(0, knownTo); !current) return current.error();
+        if (auto current = readVersions(upTo, knownTo); !current) return current.error();
+        if (m_reachedCompaction && m_past.changes.empty()) return readKeptVersion();
         m_past.whole = false;
         m_past.searchedFrom = oldestRevision();
         if (isFull()) return std::move(m_past);
@@ -64,6 +66,16 @@ private:
             at.revision = version.modRevision - 1;
         }
         return {};
+    }
+
+    // The revision is compacted, but the compaction may have kept the version that was current then.
+    base::Result<KeyPast> readKeptVersion() {
+        const auto compacted = readCompactRevision(m_client, m_key);
+        if (!compacted) return compacted.error();
+        m_past.compactRevision = *compacted;
+        if (auto kept = readVersions(*compacted, 0); !kept) return kept.error();
+        std::erase_if(m_past.changes, [this](const KeyValue& each) { return each.modRevision > m_past.upTo; });
+        return std::move(m_past);
     }
 
     // Adds the changes between `from` and the oldest change so far.
@@ -130,8 +142,8 @@ private:
 }  // namespace
 
 base::Result<KeyPast> readKeyPast(EtcdClient& client, const std::string& key, std::size_t max, bool values,
-                                  const KeyPast* known, std::int64_t scanFrom) {
-    return KeyPastReader(client, key, max, values).read(known, scanFrom);
+                                  const KeyPast* known, std::int64_t scanFrom, std::int64_t upTo) {
+    return KeyPastReader(client, key, max, values).read(known, scanFrom, upTo);
 }
 
 base::Result<std::vector<KeyValue>> readHistory(EtcdClient& client, const std::string& key, std::size_t max) {

@@ -48,10 +48,11 @@ public:
 
     virtual base::Result<client::RangeResult> range(const std::string& key,
                                                     const client::RangeOptions& options) const = 0;
-    // Returns the newest `max` changes of a key. `known` is the result of an earlier call, or null.
+    // Returns the newest `max` changes of a key, up to the revision `upTo` unless that is 0.
+    // `known` is the result of an earlier call, or null.
     // Generations that ended before `scanFrom` may be left out, if they are expensive to find.
     virtual base::Result<StoredHistory> history(const std::string& key, std::size_t max, const client::KeyPast* known,
-                                                std::int64_t scanFrom) const = 0;
+                                                std::int64_t scanFrom, std::int64_t upTo = 0) const = 0;
     // Returns the value that was put at `revision`, which may be the one version that `compactRevision` kept.
     virtual base::Result<StoredValue> value(const std::string& key, std::int64_t revision,
                                             std::int64_t compactRevision) const = 0;

@@ -26,13 +26,13 @@ base::Result<client::RangeResult> LiveReader::range(const std::string& key, cons
 }
 
 base::Result<StoredHistory> LiveReader::history(const std::string& key, std::size_t max, const client::KeyPast* known,
-                                                std::int64_t scanFrom) const {
-    if (!m_adminSocket.empty()) {
+                                                std::int64_t scanFrom, std::int64_t upTo) const {
+    if (!m_adminSocket.empty() && upTo == 0) {
         const auto reader = client::StoreReader::create("unix:" + m_adminSocket);
         if (const auto rows = reader->keyRows(key, static_cast<std::uint32_t>(max)))
             return StoredHistory{client::pastOfRows(m_client, key, *rows, max, known), rows->keepVersions};
     }
-    auto past = client::readKeyPast(m_client, key, max, false, known, scanFrom);
+    auto past = client::readKeyPast(m_client, key, max, false, known, scanFrom, upTo);
     if (!past) return past.error();
     return StoredHistory{std::move(*past)};
 }

@@ -22,7 +22,7 @@ public:
     // Without an admin socket, a revision filter on more than kFilteredKeysMax keys is an error.
     base::Result<client::RangeResult> range(const std::string& key, const client::RangeOptions& options) const override;
     base::Result<StoredHistory> history(const std::string& key, std::size_t max, const client::KeyPast* known,
-                                        std::int64_t scanFrom) const override;
+                                        std::int64_t scanFrom, std::int64_t upTo = 0) const override;
     base::Result<StoredValue> value(const std::string& key, std::int64_t revision,
                                     std::int64_t compactRevision) const override;
     base::Result<KeyChanges> changesUpTo(std::int64_t revision) const override;

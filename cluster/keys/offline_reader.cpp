@@ -87,8 +87,10 @@ base::Result<client::RangeResult> OfflineReader::uncountedRange(const std::strin
 }
 
 base::Result<StoredHistory> OfflineReader::history(const std::string& key, std::size_t max, const client::KeyPast*,
-                                                   std::int64_t) const {
+                                                   std::int64_t, std::int64_t upTo) const {
     StoredHistory history;
+    history.past.upTo = upTo;
+    const std::int64_t end = upTo == 0 ? 0 : upTo + 1;
     history.past.compactRevision = compactRevision();
     if (auto visited =
             inspect::visitDoubtsAt(*m_store, {key}, [&](const inspect::KeyDoubt& doubt) { history.doubt = doubt; });
@@ -96,7 +98,7 @@ base::Result<StoredHistory> OfflineReader::history(const std::string& key, std::
         return visited.error();
     auto& changes = history.past.changes;
     do {
-        auto page = m_store->history(key, changes.empty() ? 0 : changes.back().modRevision, max - changes.size());
+        auto page = m_store->history(key, changes.empty() ? end : changes.back().modRevision, max - changes.size());
         if (!page) return page.error();
         history.past.whole = !page->more || page->versions.empty();
         for (const inspect::KeyVersion& version : page->versions)

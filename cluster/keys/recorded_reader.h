@@ -20,9 +20,9 @@ public:
                                             const client::RangeOptions& options) const override {
         return m_store->range(key, options);
     }
-    base::Result<StoredHistory> history(const std::string& key, std::size_t max, const client::KeyPast*,
-                                        std::int64_t) const override {
-        return StoredHistory{m_store->past(key, max)};
+    base::Result<StoredHistory> history(const std::string& key, std::size_t max, const client::KeyPast*, std::int64_t,
+                                        std::int64_t upTo = 0) const override {
+        return StoredHistory{m_store->past(key, max, upTo)};
     }
     base::Result<StoredValue> value(const std::string& key, std::int64_t revision, std::int64_t) const override {
         client::RangeOptions options;

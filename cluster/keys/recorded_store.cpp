@@ -53,12 +53,14 @@ base::Result<client::RangeResult> RecordedStore::range(const std::string& key,
     return out;
 }
 
-client::KeyPast RecordedStore::past(const std::string& key, std::size_t max) const {
+client::KeyPast RecordedStore::past(const std::string& key, std::size_t max, std::int64_t upTo) const {
     client::KeyPast out;
     out.compactRevision = m_compacted;
+    out.upTo = upTo;
     const auto found = m_changes.find(key);
     if (found == m_changes.end()) return out;
     for (auto it = found->second.rbegin(); it != found->second.rend(); ++it) {
+        if (upTo != 0 && it->modRevision > upTo) continue;
         out.whole = out.changes.size() < max;
         if (!out.whole) break;
         out.changes.push_back(*it);

@@ -26,7 +26,7 @@ public:
     void compacted(std::int64_t revision) { m_compacted = std::max(m_compacted, revision); }
 
     base::Result<client::RangeResult> range(const std::string& key, const client::RangeOptions& options) const;
-    client::KeyPast past(const std::string& key, std::size_t max) const;
+    client::KeyPast past(const std::string& key, std::size_t max, std::int64_t upTo = 0) const;
     KeyChanges changesUpTo(std::int64_t revision) const;  // 0: the latest
     // In bytes, of the value that was put at this revision; the recording has its beginning only. 0: it was not put
     // then.

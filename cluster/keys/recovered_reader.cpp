@@ -16,17 +16,19 @@ std::vector<bool> RecoveredReader::listed(const inspect::StoreHistory::Versions&
 }
 
 base::Result<StoredHistory> RecoveredReader::history(const std::string& key, std::size_t max, const client::KeyPast*,
-                                                     std::int64_t scanFrom) const {
-    auto stored = m_store.history(key, max, nullptr, scanFrom);
+                                                     std::int64_t scanFrom, std::int64_t upTo) const {
+    auto stored = m_store.history(key, max, nullptr, scanFrom, upTo);
     if (!stored) return stored;
     client::KeyPast& past = stored->past;
     const auto versions = m_history.versions(m_history.find(key, false));
     const std::vector<bool> flags = listed(versions);
     for (std::size_t i = versions.size(); past.whole && i-- > 0;) {
+        if (upTo != 0 && versions[i].revision > upTo) continue;
         if (!flags[i] || (!past.changes.empty() && versions[i].revision >= past.changes.back().modRevision)) continue;
         const inspect::KeyVersion version = m_history.describe(versions[i]);
         // The key does not exist, so its history must not end with a put.
-        if (past.changes.empty() && !versions[i].deleted) break;
+        const bool wasCurrent = upTo != 0 && m_history.stateAt(versions[i].keyId, upTo).put == &versions[i];
+        if (past.changes.empty() && !versions[i].deleted && !wasCurrent) break;
         past.whole = past.changes.size() < max;
         if (past.whole)
             past.changes.push_back(

@@ -18,7 +18,7 @@ public:
 
     // Goes back to the first version whose outcome, revision or value is unknown.
     base::Result<StoredHistory> history(const std::string& key, std::size_t max, const client::KeyPast* known,
-                                        std::int64_t scanFrom) const override;
+                                        std::int64_t scanFrom, std::int64_t upTo = 0) const override;
     base::Result<StoredValue> value(const std::string& key, std::int64_t revision,
                                     std::int64_t compactRevision) const override;
     // A deletion has revision 0 if its revision is unknown.

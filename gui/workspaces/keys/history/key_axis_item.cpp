@@ -40,7 +40,9 @@ void KeyAxisItem::setPitch(double pitch) {
 
 void KeyAxisItem::layOut() {
     if (!m_history) return;
-    const std::int64_t newest = std::max({m_history->storeRevision(), static_cast<std::int64_t>(m_history->asOf())});
+    const std::int64_t newest =
+        m_history->lacksNewer() ? m_history->past().upTo
+                                : std::max({m_history->storeRevision(), static_cast<std::int64_t>(m_history->asOf())});
     KeyAxis now = layOutKeyAxis(m_history->past(), newest, width(), m_pitch, static_cast<std::size_t>(m_shift));
     const bool same = now.marks == m_axis.marks && now.generations == m_axis.generations &&
                       now.leases == m_axis.leases && now.horizon == m_axis.horizon && now.older == m_axis.older;
@@ -55,6 +57,18 @@ void KeyAxisItem::scroll(int changes) {
     const int wanted = std::clamp(m_shift + changes, 0, changes > 0 && m_axis.older == 0 ? m_shift : most);
     if (wanted == m_shift) return;
     m_shift = wanted;
+    layOut();
+}
+
+// In a list of the newest versions, the axis stays where the user has scrolled it.
+void KeyAxisItem::revealSelection() {
+    redraw();
+    const bool wasWindow = std::exchange(m_showsWindow, m_history->lacksNewer());
+    if (!wasWindow && !m_showsWindow) return;
+    const auto& changes = m_history->past().changes;
+    const auto selected =
+        std::ranges::find(changes, static_cast<std::int64_t>(m_history->b()), &client::KeyValue::modRevision);
+    m_shift = selected == changes.end() ? 0 : std::max(0, static_cast<int>(selected - changes.begin()) - 1);
     layOut();
 }
 
@@ -89,7 +103,7 @@ void KeyAxisItem::setHistory(KeyHistory* history) {
         connect(history, &KeyHistory::advanced, this, &KeyAxisItem::layOut);
         connect(history, &KeyHistory::asOfChanged, this, &KeyAxisItem::flagChanged);
         connect(history, &KeyHistory::keyChanged, this, [this] { m_shift = 0; });
-        connect(history, &KeyHistory::pairChanged, this, [this] { redraw(); });
+        connect(history, &KeyHistory::pairChanged, this, &KeyAxisItem::revealSelection);
     }
     emit changed();
 }

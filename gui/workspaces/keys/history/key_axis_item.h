@@ -60,6 +60,7 @@ protected:
 
 private:
     void layOut();
+    void revealSelection();
     void showAxisRows();
     void drawMark(ShapeList& shapes, const KeyAxis::Mark& mark) const;
 
@@ -68,6 +69,7 @@ private:
     KeyAxis m_axis;
     RowModel<AxisMarkRow> m_marks{this};
     RowModel<AxisBandRow> m_bands{this};
+    bool m_showsWindow = false;
     int m_shift = 0;
 };
 

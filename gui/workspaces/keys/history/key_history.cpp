@@ -5,8 +5,6 @@
 
 #include "cluster/base/api_error.h"
 #include "cluster/base/lease_id.h"
-#include "cluster/client/changes.h"
-#include "cluster/client/denial.h"
 #include "cluster/inspect/history/doubt_text.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"
@@ -21,12 +19,6 @@ namespace {
 
 constexpr std::size_t kKeyTextBytes = 60, kKeyHeadingBytes = 240;
 constexpr int kPastSoonMs = 300;  // the store may change a thousand times a second
-
-bool isSameHistory(const client::KeyPast& a, const client::KeyPast& b) {
-    const auto revision = &client::KeyValue::modRevision;
-    return a.whole == b.whole && a.confirmed == b.confirmed && a.searchedFrom == b.searchedFrom &&
-           a.compactRevision >= b.compactRevision && std::ranges::equal(a.changes, b.changes, {}, revision, revision);
-}
 
 }  // namespace
 
@@ -85,10 +77,12 @@ void KeyHistory::setKey(const QByteArray& key) {
     m_find.cancel();
     m_key = key;
     m_past = {};
+    m_latest = {};
+    m_maxAround = kRemoteChangesMax;
     m_doubt.reset();
     m_known = false;
     m_follows = true;
-    m_a = m_b = m_wanted = 0;
+    m_a = m_b = m_wanted = m_absentAt = 0;
     m_max = m_source && m_source->remote() ? kRemoteChangesMax : kChangesMax;
     m_scanFrom = static_cast<std::int64_t>(m_allowedFrom);
     m_searching = m_accessDenied = false;
@@ -123,20 +117,6 @@ QString KeyHistory::nameText() const {
     return QString::fromStdString(base::byteTextEnds(name.toStdString(), kKeyHeadingBytes));
 }
 
-void KeyHistory::loadOlder() {
-    constexpr std::int64_t kSearchGrowth = 10;
-    if (!truncated() || m_searching) return;
-    if (m_past.changes.size() >= m_max) {
-        m_max *= 4;
-    } else {
-        const std::int64_t searched = std::max(client::kSearchWindowRevisions, m_storeRevision - m_past.searchedFrom);
-        m_scanFrom = std::max<std::int64_t>(1, m_storeRevision - kSearchGrowth * searched);
-    }
-    m_reload = m_searching = true;
-    emit stateChanged();
-    refresh();
-}
-
 void KeyHistory::setAsOf(double revision) {
     const auto wanted = static_cast<std::int64_t>(revision);
     if (wanted == m_asOf) return;
@@ -144,9 +124,11 @@ void KeyHistory::setAsOf(double revision) {
     emit asOfChanged();
     emit stateChanged();
     choosePair();
+    loadTarget();
 }
 
 const client::KeyValue* KeyHistory::shown() const {
+    if (!keys::covers(m_past, m_asOf)) return m_asOf == 0 && m_latest.version != 0 ? &m_latest : nullptr;
     for (const client::KeyValue& kv : m_past.changes)
         if (m_asOf == 0 || kv.modRevision <= m_asOf) return &kv;
     return nullptr;
@@ -158,111 +140,11 @@ const client::KeyValue* KeyHistory::putAt(std::int64_t revision) const {
     return nullptr;
 }
 
-double KeyHistory::newest() const {
-    const bool there = !m_past.changes.empty() && m_past.changes.front().version != 0;
-    return there ? static_cast<double>(m_past.changes.front().modRevision) : 0;
-}
+double KeyHistory::newest() const { return latest().version != 0 ? lastChange() : 0; }
 
 QString KeyHistory::lease() const {
-    const std::int64_t id = m_past.changes.empty() ? 0 : m_past.changes.front().lease;
+    const std::int64_t id = latest().lease;
     return id == 0 ? QString() : QString::fromStdString(base::leaseIdText(id));
-}
-
-KeyHistory::Answer KeyHistory::ask(const keys::KeyReader& reader, const std::string& key, const client::KeyPast* known,
-                                   std::size_t max, std::int64_t scanFrom) {
-    Answer answer;
-    client::RangeOptions now;
-    now.serializable = now.keysOnly = true;
-    const auto found = reader.range(key, now);
-    if (!found) {
-        answer.past = found.error();
-        return answer;
-    }
-    answer.revision = found->header.revision;
-    // A remote cluster does not report its compactions.
-    if (known && known->searchedTo != 0 && !known->changes.empty()) {
-        client::RangeOptions oldest = now;
-        oldest.revision = std::max(known->changes.back().modRevision, known->compactRevision);
-        if (const auto kept = reader.range(key, oldest); !kept && isApiError(kept.error(), base::ApiError::compacted))
-            known = nullptr;
-    }
-    // A key that is still missing may have been written and deleted in the meantime.
-    answer.same = known && (found->kvs.empty() ? known->searchedTo >= answer.revision
-                                               : !known->changes.empty() && known->changes.front().modRevision ==
-                                                                                found->kvs.front().modRevision);
-    if (answer.same) return answer;
-    if (scanFrom == 0) scanFrom = std::max<std::int64_t>(1, answer.revision - client::kSearchWindowRevisions + 1);
-    auto history = reader.history(key, max, known, scanFrom);
-    if (history) {
-        answer.same = known && isSameHistory(*known, history->past);
-        answer.keepVersions = history->keepVersions;
-        answer.doubt = std::move(history->doubt);
-        answer.past = std::move(history->past);
-    } else {
-        answer.past = history.error();
-    }
-    return answer;
-}
-
-void KeyHistory::refresh() {
-    if (!m_active || m_key.isEmpty() || !m_source) return;
-    if (m_asking) {
-        m_again = true;
-        return;
-    }
-    // A compaction changes what is left of the past, so that it is read anew.
-    const bool compacted = m_source->compactRevision() > compactRevision();
-    const bool reload = m_source->ready() && std::exchange(m_reload, false);
-    const auto known = m_known && !compacted && !reload ? std::make_shared<client::KeyPast>(m_past) : nullptr;
-    m_asking = m_source->run<Answer>(
-        this,
-        [key = m_key.toStdString(), known, max = m_max, scanFrom = m_scanFrom](const keys::KeyReader& reader) {
-            return ask(reader, key, known.get(), max, scanFrom);
-        },
-        [this, ticket = m_read.ticket(), reload](Answer answer) {
-            m_asking = false;
-            const bool again = std::exchange(m_again, false);
-            if (ticket.expired()) return refresh();
-            if (reload) m_searching = false;
-            m_accessDenied = !answer.past && client::isDenial(answer.past.error());
-            if (again && answer.past) m_soon.start();
-            if (!answer.past) {
-                m_error = say(answer.past.error());
-                if (!m_accessDenied && m_source && m_source->live()) m_retry.schedule();
-                emit stateChanged();
-            } else if (answer.same) {
-                m_storeRevision = std::max(m_storeRevision, answer.revision);
-                if (m_past.searchedTo != 0) m_past.searchedTo = std::max(m_past.searchedTo, answer.revision);
-                if (!std::exchange(m_error, QString()).isEmpty()) emit stateChanged();
-                emit advanced();
-            } else {
-                m_keepVersions = static_cast<int>(answer.keepVersions);
-                m_doubt = std::move(answer.doubt);
-                take(std::move(*answer.past), answer.revision);
-            }
-        });
-    emit stateChanged();
-}
-
-void KeyHistory::take(client::KeyPast past, std::int64_t newestRevision) {
-    m_past = std::move(past);
-    m_storeRevision = newestRevision;
-    m_known = true;
-    m_error.clear();
-    if (m_past.compactRevision == 0 && m_source)
-        m_past.compactRevision = static_cast<std::int64_t>(m_source->compactRevision());
-    emit pastChanged();
-    emit stateChanged();
-    if (const std::int64_t wanted = std::exchange(m_wanted, 0); wanted != 0 && putAt(wanted)) {
-        m_b = wanted;
-        m_follows = false;
-        emit pairChanged();
-    }
-    choosePair();
-    if (m_comparesWithPrevious) emit pairChanged();  // the version before B may be new, or compacted
-    // The WAL may supply the first version later.
-    if (written() && std::exchange(m_selectsWhenLoaded, false)) selectShownVersion();
-    emit advanced();
 }
 
 QList<qreal> KeyHistory::keptWith(int versions) const {

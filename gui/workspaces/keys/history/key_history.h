@@ -5,6 +5,7 @@
 // versions that are compared. A click chooses B, and A is the version that B is compared with.
 #pragma once
 
+#include "cluster/keys/version_window.h"
 #include "gui/session/models/latest_task.h"
 #include "gui/workspaces/keys/source/key_source.h"
 #include "gui/workspaces/keys/source/retry_timer.h"
@@ -49,8 +50,12 @@ class KeyHistory : public QObject {
     Q_PROPERTY(QString lease READ lease NOTIFY stateChanged)                     // hex; empty: none
     Q_PROPERTY(double compactRevision READ compactRevision NOTIFY stateChanged)  // 0: nothing is compacted
     Q_PROPERTY(int keepVersions READ keepVersions NOTIFY stateChanged)  // so many are kept; 0: all; -1: not known
-    // Only the newest changes are loaded, so counts of versions are lower bounds.
+    // Older changes are not loaded, so counts of versions are lower bounds.
     Q_PROPERTY(bool truncated READ truncated NOTIFY stateChanged)
+    Q_PROPERTY(bool lacksNewer READ lacksNewer NOTIFY stateChanged)  // the list is a window around an older revision
+    Q_PROPERTY(bool knowsAsOf READ knowsAsOf NOTIFY stateChanged)    // otherwise `exists` says nothing
+    // A link led to this revision, but the key has no stored version at or before it. It is 0 otherwise.
+    Q_PROPERTY(double missingRevision READ missingRevision NOTIFY stateChanged)
     Q_PROPERTY(bool known READ known NOTIFY stateChanged)          // the history has been read
     Q_PROPERTY(bool searching READ searching NOTIFY stateChanged)  // loadOlder() is running
     Q_PROPERTY(bool confirmed READ confirmed NOTIFY stateChanged)  // see client::KeyPast
@@ -82,7 +87,12 @@ public:
     QString nameText() const;
     double asOf() const { return static_cast<double>(m_asOf); }
     void setAsOf(double revision);
-    bool loading() const { return m_asking && !m_known; }
+    bool loading() const { return (m_asking || m_previewing) && (!m_known || !isLoaded(targetRevision())); }
+    bool lacksNewer() const { return m_past.upTo != 0; }
+    bool knowsAsOf() const { return m_known && (m_asOf == 0 || isLoaded(m_asOf)); }
+    double missingRevision() const {
+        return m_known && isLoaded(m_wanted) && lastPutUpTo(m_wanted) == 0 ? static_cast<double>(m_wanted) : 0;
+    }
     QString error() const { return m_error; }
     QString doubt() const;
     double unresolvedRevision() const { return static_cast<double>(m_unresolvedRevision); }
@@ -93,9 +103,7 @@ public:
     double created() const { return shown() ? static_cast<double>(shown()->createRevision) : 0; }
     double modified() const { return shown() ? static_cast<double>(shown()->modRevision) : 0; }
     double newest() const;
-    double lastChange() const {
-        return m_past.changes.empty() ? 0 : static_cast<double>(m_past.changes.front().modRevision);
-    }
+    double lastChange() const { return static_cast<double>(latest().modRevision); }
     QString lease() const;
     double compactRevision() const { return static_cast<double>(m_past.compactRevision); }
 
@@ -149,15 +157,19 @@ signals:
     void advanced();  // the history or the store's revision has changed
 
 private:
-    struct Answer {
-        base::Result<client::KeyPast> past = client::KeyPast();
-        bool same = false;  // nothing has changed since the last one
-        std::int64_t revision = 0, keepVersions = -1;
-        std::optional<inspect::KeyDoubt> doubt{};
-    };
-    static Answer ask(const keys::KeyReader& reader, const std::string& key, const client::KeyPast* known,
-                      std::size_t max, std::int64_t scanFrom);
-    const client::KeyValue* shown() const;  // at `asOf`; null: it was not there
+    std::int64_t targetRevision() const;  // that the loaded versions must include; 0 for the latest
+    bool isLoaded(std::int64_t revision) const {
+        return keys::covers(m_past, revision) || (revision != 0 && revision == m_absentAt);
+    }
+    void loadTarget();
+    void previewTarget();
+    void finishRead(keys::VersionWindow window, std::int64_t target);
+    void showWanted();
+    const client::KeyValue& latest() const {
+        return m_past.upTo != 0 || m_past.changes.empty() ? m_latest : m_past.changes.front();
+    }
+    std::int64_t lastPutUpTo(std::int64_t revision) const;  // 0 if none is loaded
+    const client::KeyValue* shown() const;                  // at `asOf`; null: it was not there
     const client::KeyValue* putAt(std::int64_t revision) const;
     std::int64_t neighborOf(std::int64_t revision, int direction) const;  // the next put; 0 if there is none
     void selectInWindow(std::int64_t revision);
@@ -175,14 +187,16 @@ private:
     QByteArray m_key;
     QString m_error;
     client::KeyPast m_past;
+    client::KeyValue m_latest;
+    std::int64_t m_absentAt = 0;  // a read found no version at or before this revision
     std::optional<inspect::KeyDoubt> m_doubt;
     std::int64_t m_asOf = 0, m_storeRevision = 0, m_a = 0, m_b = 0, m_wanted = 0, m_unresolvedRevision = 0;
     observe::Subject m_ownSelection;  // what this object last selected in the window for the current key
-    std::size_t m_max = kChangesMax;
+    std::size_t m_max = kChangesMax, m_maxAround = kRemoteChangesMax;
     bool m_comparesWithPrevious = false, m_selectsWhenLoaded = false;
     std::int64_t m_scanFrom = 0;  // the oldest revision that the user asked to search; 0 for the default window
     double m_allowedFrom = 0;
-    bool m_searching = false;
+    bool m_searching = false, m_previewing = false;
     bool m_accessDenied = false;
     bool m_reload = false;  // the next read must not build on `m_past`
     LatestTask m_read;

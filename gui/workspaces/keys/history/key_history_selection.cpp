@@ -21,16 +21,31 @@ void KeyHistory::setComparesWithPrevious(bool compares) {
     emit pairChanged();
 }
 
+std::int64_t KeyHistory::lastPutUpTo(std::int64_t revision) const {
+    if (!keys::covers(m_past, revision)) return 0;
+    for (const client::KeyValue& kv : m_past.changes)
+        if (kv.version != 0 && (revision == 0 || kv.modRevision <= revision)) return kv.modRevision;
+    return 0;
+}
+
+// A version that is missing stays wanted, because the WAL or a lagging node may still supply it.
+void KeyHistory::showWanted() {
+    if (m_wanted == 0 || (m_wanted > m_storeRevision && !putAt(m_wanted))) return;
+    const std::int64_t put = lastPutUpTo(m_wanted);
+    if (put == 0 && std::ranges::count(m_past.changes, m_wanted, &client::KeyValue::modRevision) == 0) return;
+    m_wanted = 0;
+    m_b = put;
+    m_follows = false;
+    emit pairChanged();
+    emit stateChanged();
+}
+
 void KeyHistory::choosePair() {
     const auto before = std::pair(m_a, m_b);
-    if (m_follows || !putAt(m_b)) {
-        m_b = 0;
-        for (const client::KeyValue& kv : m_past.changes) {
-            if (kv.version == 0 || (m_asOf != 0 && kv.modRevision > m_asOf)) continue;
-            m_b = kv.modRevision;
-            break;
-        }
-    }
+    if (m_wanted != 0)
+        m_b = 0;  // another version must not stand in for it
+    else if (m_follows || !putAt(m_b))
+        m_b = lastPutUpTo(m_asOf);
     if (m_a == m_b || !putAt(m_a)) m_a = 0;
     if (before != std::pair(m_a, m_b)) emit pairChanged();
     // In the workspace, the selection follows B. Beside the stage, it must stay on the write that the user is watching.
@@ -62,10 +77,14 @@ bool KeyHistory::ownsSelection() const {
 }
 
 void KeyHistory::followAsOf() {
+    m_wanted = 0;
+    m_selectsWhenLoaded = m_selectsWhenLoaded || (m_comparesWithPrevious && !isLoaded(m_asOf));
     m_follows = true;
     if (m_comparesWithPrevious) m_a = 0;
     choosePair();
     emit pairChanged();
+    emit stateChanged();
+    loadTarget();
 }
 
 void KeyHistory::chooseB(double revision) {
@@ -74,7 +93,14 @@ void KeyHistory::chooseB(double revision) {
         m_follows = m_asOf == 0 && revision == newest();
         if (wanted == m_a || m_comparesWithPrevious) m_a = 0;
         m_b = wanted;
+        m_wanted = 0;
         emit pairChanged();
+        emit stateChanged();
+        // The window moves on when its newest version is chosen.
+        if (lacksNewer() && neighborOf(m_b, 1) == 0) {
+            m_reload = true;
+            refresh();
+        }
     }
     selectInWindow(wanted);
 }
@@ -158,6 +184,11 @@ void KeyHistory::followSelection() {
 void KeyHistory::showVersion(const QByteArray& key, std::int64_t revision) {
     setKey(key);
     m_wanted = revision;
+    if (m_known) {
+        showWanted();
+        choosePair();
+    }
+    if (m_known && !isLoaded(targetRevision())) return loadTarget();
     m_reload = true;  // the key may be the one that is already shown
     refresh();
 }
@@ -171,10 +202,8 @@ void KeyHistory::findRevision(double revision) {
     m_find.cancel();
     if (!m_source || wanted <= 0 || wanted == m_b || wanted == m_wanted) return;
     if (putAt(wanted)) {
-        m_b = wanted;
-        m_follows = false;
-        emit pairChanged();
-        return;
+        m_wanted = wanted;
+        return showWanted();
     }
     if (std::ranges::count(m_past.changes, wanted, &client::KeyValue::modRevision) > 0) return;  // a deletion
     m_source->run<QByteArray>(

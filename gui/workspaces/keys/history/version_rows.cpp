@@ -44,6 +44,7 @@ std::vector<VersionRow> versionRows(const client::KeyPast& past) {
     std::vector<VersionRow> rows;
     const auto& changes = past.changes;
     if (changes.empty()) return rows;
+    if (past.upTo != 0) rows.push_back(versionRowAt(version_kind::Newer, 0));
     int generation = 1 + static_cast<int>(std::count_if(changes.begin() + 1, changes.end(),
                                                         [](const auto& change) { return change.version == 0; }));
     bool boundaryPending = past.compactRevision > 0;

@@ -17,7 +17,14 @@ namespace raftarium::gui {
 namespace version_kind {
 Q_NAMESPACE
 QML_NAMED_ELEMENT(VersionKind)
-enum Kind { Generation, Put, Tombstone, Compaction, Older };  // Older stands for changes that are not loaded
+enum Kind {
+    Generation,
+    Put,
+    Tombstone,
+    Compaction,
+    Older,
+    Newer
+};  // the last two stand for changes that are not loaded
 Q_ENUM_NS(Kind)
 }  // namespace version_kind
 

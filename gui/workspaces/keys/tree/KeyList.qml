@@ -191,7 +191,8 @@ FocusScope {
         radius: Theme.radiusSmall
         TextLabel {
             anchors { fill: parent; leftMargin: Theme.gap; rightMargin: Theme.gap }
-            text: qsTr("No node is reachable, so the keys are shown as of revision %1.")
+            text: (root.ready ? qsTr("A read failed, so the keys are shown as of revision %1.")
+                              : qsTr("No node is reachable, so the keys are shown as of revision %1."))
                 .arg(String(root.tree.shownRevision))
             color: Theme.color.warning
             font.pixelSize: Theme.smallSize

@@ -138,6 +138,7 @@ private:
     void searchOn();
     void showFound(const keys::KeyPage& page);
     void takeChanges(base::Result<keys::KeyChanges> found, quint64 round);
+    void failSearch(const base::Error& error);
     void takeMatches(base::Result<keys::KeyMatches> found, quint64 round);
     void showDeleted(std::int64_t revision);
     void applyToDeleted(const std::vector<client::WatchEvent>& events);

@@ -56,13 +56,21 @@ void KeyTree::showFound(const keys::KeyPage& page) {
     m_compactRevision = 0;
 }
 
+// A remote cluster does not report its compactions, so the boundary is read.
+void KeyTree::failSearch(const base::Error& error) {
+    const auto report = [this, error, round = m_round](std::int64_t boundary) {
+        if (round == m_round) fail(error, m_revision < boundary ? boundary : 0);
+    };
+    const bool mayBeCompacted = m_source && m_revision > 0 && error.code == base::Errc::outOfRange;
+    if (!mayBeCompacted || !m_source->run<std::int64_t>(this, &keys::KeyReader::compactRevision, report)) report(0);
+}
+
 void KeyTree::takeMatches(base::Result<keys::KeyMatches> found, quint64 round) {
     if (round != m_round) return;
     m_partInFlight = false;
     if (!found) {
         m_searching = false;
-        const auto boundary = static_cast<std::int64_t>(m_source ? m_source->compactRevision() : 0);
-        fail(found.error(), m_revision > 0 && m_revision < boundary ? boundary : 0);
+        failSearch(found.error());
         return;
     }
     keys::KeyPage page;

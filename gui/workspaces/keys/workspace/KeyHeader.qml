@@ -17,11 +17,14 @@ Item {
     readonly property KeyHistory history: browser.history
     readonly property bool narrow: width < 800 * Theme.u
     readonly property string note: recovered?.keyNote && (!history.exists || recovered.keyDoubt) ? recovered.keyNote
+        : history.missingRevision > 0
+            ? qsTr("The version at revision %1 is not stored").arg(String(history.missingRevision))
+        : history.written && history.b === 0 && history.error.length > 0 ? history.error
         : history.written && !history.exists && history.modified > 0
         ? qsTr("Deleted at revision %1").arg(String(history.modified))
         : !history.exists && history.asOf > 0 && history.asOf < history.compactRevision
         ? qsTr("Revision %1 has been compacted").arg(String(history.asOf))
-        : history.written && !history.exists && !history.truncated
+        : history.written && !history.exists && history.asOf > 0 && history.knowsAsOf
         ? qsTr("Did not exist at revision %1").arg(String(history.asOf))
         : history.written && !history.confirmed ? qsTr("The history is incomplete: versions may be missing")
         : lines.shownBytes < lines.bytes

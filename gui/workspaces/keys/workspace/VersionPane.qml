@@ -59,6 +59,18 @@ FocusScope {
     onLanguageChanged: versions.reload()
     onBChanged: scrollTo(b)
 
+    Connections {
+        target: root.history
+        function onPastChanged() {
+            if (root.history.lacksNewer)
+                moved.ask()
+        }
+    }
+    Later {
+        id: moved
+        onDue: root.scrollTo(root.b)
+    }
+
     VersionList {
         id: versions
         history: root.history
@@ -91,6 +103,7 @@ FocusScope {
                 Layout.fillWidth: true
                 text: !root.history.written ? ""
                     : !root.history.confirmed ? qsTr("incomplete: versions may be missing")
+                    : root.history.lacksNewer ? qsTr("%Ln older versions", "", versions.versions)
                     : root.history.truncated ? qsTr("the latest %Ln versions", "", versions.versions)
                     : versions.versions === 0 ? qsTr("earlier values are unknown")
                     : versions.generations === 1 ? qsTr("%Ln versions", "", versions.versions)
@@ -171,6 +184,7 @@ FocusScope {
                     visible: !entry.isChange
                     row: entry.row
                     history: root.history
+                    onLatestRequested: root.browser.pin(0)
                 }
             }
 
@@ -180,7 +194,7 @@ FocusScope {
             }
             LoadingRows {
                 width: list.width
-                visible: root.history.loading
+                visible: root.history.loading && !root.history.written
                 rowHeight: 2 * Theme.smallSize
             }
             ErrorBox {

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This row of the version list starts a generation, marks the compaction boundary, or loads older versions.
+// This row of the version list starts a generation, marks the compaction boundary, or loads other versions.
 import QtQuick
 import QtQuick.Layouts
 import Raftarium.Keys
@@ -14,6 +14,7 @@ Item {
     required property KeyHistory history
     readonly property string created: String(row.created)
     readonly property string deleted: String(row.deleted)
+    signal latestRequested()
     implicitHeight: Math.round(Theme.smallSize * 1.5 + 1.5 * Theme.gap)
 
     component Rule: Rectangle {
@@ -63,6 +64,13 @@ Item {
             font.weight: Font.DemiBold
         }
         Rule {}
+    }
+    PushButton {
+        anchors.centerIn: parent
+        visible: root.row.kind === VersionKind.Newer
+        small: true
+        text: qsTr("Show the latest versions")
+        onClicked: root.latestRequested()
     }
     OlderVersionsButton {
         anchors.centerIn: parent
