@@ -420,7 +420,14 @@ bool Session::refresh(qreal seconds, bool eventsCame) {
 // Of the members that run now, wherever the playhead is.
 void Session::refreshEndpoints() {
     const std::vector<Roster::Endpoint>& members = m_roster.endpoints();
-    m_api.setEndpoints(apiEndpoints(members, m_history->live(), m_api.endpoints()),
+    // A remote cluster is named after the address that the user gave, and that member comes first.
+    QStringList inUse = m_api.endpoints();
+    for (const Roster::Endpoint& member : members)
+        if (!member.can().localProcess && member.address.section(QStringLiteral("://"), -1) == m_clusterName) {
+            inUse.removeAll(member.address);
+            inUse.prepend(member.address);
+        }
+    m_api.setEndpoints(apiEndpoints(members, m_history->live(), inUse),
                        members.empty() ? client::Credentials() : members.front().credentials);
 }
 

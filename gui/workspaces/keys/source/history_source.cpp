@@ -102,11 +102,10 @@ HistorySource::Reader HistorySource::readerFor(const inspect::HistoryOptions& op
         return [store = readableStore(), options](const auto& progress) {
             return inspect::readHistory(store, options, progress);
         };
-    client::ClientOptions servers = m_source->session()->api()->clientOptions();
+    const client::ClientOptions servers = m_source->api().clientOptions();
     keys::LiveHistoryQuery query{.prefix = m_source->keyPrefix(), .scans = scans, .options = options};
     for (const Roster::Endpoint& member : m_source->session()->roster()->endpoints()) {
         if (m_source->remote() || member.address.toStdString() != servers.endpoints.front()) continue;
-        servers.endpoints.resize(1);
         if (query.prefix.empty()) query.dataDirectory = member.dataDir.toStdString();
         if (member.can().storeInternals) query.adminSocket = member.adminSocket.toStdString();
     }

@@ -47,7 +47,7 @@ void KeySource::setKeyPrefix(const QString& prefix) {
 
 KeySource::ReaderFactory KeySource::readerFactory() const {
     if (live())
-        return [servers = session()->api()->clientOptions()](bool serializable) {
+        return [servers = m_api.clientOptions()](bool serializable) {
             return control::clusterReader(servers, serializable);
         };
     return [reader = m_reader](bool) {
@@ -57,7 +57,24 @@ KeySource::ReaderFactory KeySource::readerFactory() const {
     };
 }
 
+void KeySource::chooseMember() {
+    if (!session()) return m_api.setEndpoints({});
+    const ClusterApi& all = *session()->api();
+    m_api.setClock(all.clock());
+    m_api.setEndpoints(all.endpoints().mid(0, 1), all.credentials());
+}
+
+const Roster::Endpoint* KeySource::endpoint() const {
+    if (!live() || !m_api.reachable()) return nullptr;
+    const auto& members = session()->roster()->endpoints();
+    const auto found = std::ranges::find(members, m_api.endpoints().front(), &Roster::Endpoint::address);
+    return found == members.end() ? nullptr : &*found;
+}
+
+QString KeySource::member() const { return endpoint() != nullptr ? endpoint()->name : QString(); }
+
 void KeySource::followEndpoints() {
+    chooseMember();
     if (session()->api()->credentials().keyPrefix != m_keyPrefix) detectReplacement();
     emit changed();
 }
@@ -78,10 +95,8 @@ void KeySource::updateCompactRevision() {
 
 // Returns the admin socket of the node that receives the reads, or nothing if that is not a Raftarium node.
 std::string KeySource::adminSocket() const {
-    for (const Roster::Endpoint& member : session()->roster()->endpoints())
-        if (member.address == session()->api()->endpoints().front() && member.can().storeInternals)
-            return member.adminSocket.toStdString();
-    return {};
+    const Roster::Endpoint* node = endpoint();
+    return node != nullptr && node->can().storeInternals ? node->adminSocket.toStdString() : std::string();
 }
 
 void KeySource::followSession() {
@@ -104,6 +119,7 @@ void KeySource::followSession() {
 }
 
 void KeySource::openStore() {
+    chooseMember();
     m_reader.reset();
     m_recording = recorded() ? std::make_shared<keys::RecordedStore>() : nullptr;
     m_indexedEvents = 0;

@@ -35,6 +35,8 @@ class KeySource : public raftarium::gui::SessionModel {
     Q_PROPERTY(bool readOnly READ readOnly NOTIFY changed)
     Q_PROPERTY(bool ready READ ready NOTIFY changed)    // keys can be read
     Q_PROPERTY(bool remote READ remote NOTIFY changed)  // the cluster runs elsewhere, so requests must be sparing
+    // All reads of a running cluster go to this node, because the data of the others may differ.
+    Q_PROPERTY(QString member READ member NOTIFY changed)
     // All reads of a running cluster are limited to the keys with this prefix. It belongs to the session's connection.
     Q_PROPERTY(QString keyPrefix READ keyPrefixText WRITE setKeyPrefix NOTIFY changed)
     // These two are 0 unless files are open. Revisions after `databaseRevision` exist only in the WAL.
@@ -52,8 +54,10 @@ public:
     bool offline() const { return session() && session()->phase() == Session::Offline; }
     bool live() const { return session() && !recorded() && !offline(); }
     bool readOnly() const { return !live() || session()->api()->readOnly(); }
-    bool ready() const { return live() ? session()->api()->reachable() : session() && m_reader; }
+    bool ready() const { return live() ? m_api.reachable() : session() && m_reader; }
     bool remote() const;
+    QString member() const;
+    ClusterApi& api() { return m_api; }  // of that node alone
     bool incomplete() const;
     const std::string& keyPrefix() const { return m_keyPrefix; }
     QString keyPrefixText() const { return QString::fromStdString(m_keyPrefix); }
@@ -83,7 +87,7 @@ public:
                 return plain(keys::RecoveredReader(reader, *history));
             };
         if (live())
-            session()->api()->run<Result>(
+            m_api.run<Result>(
                 receiver,
                 [work = std::move(work), socket = adminSocket(), prefix = m_keyPrefix](client::EtcdClient& client) {
                     return work(keys::LiveReader(client, socket, prefix));
@@ -114,9 +118,12 @@ private:
     void openStore();
     void detectReplacement();
     void followEndpoints();
+    void chooseMember();
+    const Roster::Endpoint* endpoint() const;
     void updateCompactRevision();
     void indexRecording();
 
+    ClusterApi m_api;
     QPointer<KeySelection> m_selection;
     QString m_store;                                   // see KeySelection::State::store
     std::shared_ptr<const keys::KeyReader> m_reader;   // of a recording or of files

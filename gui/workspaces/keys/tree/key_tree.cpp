@@ -227,7 +227,7 @@ void KeyTree::fail(const base::Error& error, std::int64_t compactRevision) {
 
 void KeyTree::follow() {
     if (!m_active || m_revision != 0 || !m_source || !m_source->live() || !m_source->ready()) return;
-    m_feed.start(*m_source->session()->api(), m_source->keyPrefix(), m_seen + 1,
+    m_feed.start(m_source->api(), m_source->keyPrefix(), m_seen + 1,
                  searches() && m_where == Values ? m_bytes : std::string());
 }
 

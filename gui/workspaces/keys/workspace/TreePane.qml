@@ -126,6 +126,14 @@ FocusScope {
                 onChosen: index => root.changes.onlyDeleted = index === 1
             }
         }
+        SmallText {
+            objectName: "readFrom"
+            Layout.fillWidth: true
+            Layout.leftMargin: root.inset
+            Layout.rightMargin: root.inset
+            visible: root.browser.source.member.length > 0 && (!root.compact || root.browser.source.remote)
+            text: qsTr("Reading from %1").arg(root.browser.source.member)
+        }
         StaleNotice {
             Layout.fillWidth: true
             Layout.leftMargin: root.inset

@@ -27,8 +27,7 @@ KeyScope::Request KeyScope::request() const {
     Request request{.reader = source()->readerFactory(), .changes = m_changes, .selected = m_selected};
     request.query = {m_checked, m_deleted, static_cast<std::int64_t>(m_revision)};
     if (source()->remote())
-        request.readCompactRevision = [servers = source()->session()->api()->clientOptions(),
-                                       prefix = source()->keyPrefix()] {
+        request.readCompactRevision = [servers = source()->api().clientOptions(), prefix = source()->keyPrefix()] {
             return keys::LiveReader(*client::EtcdClient::create(servers), {}, prefix).compactRevision();
         };
     if (m_checked.empty()) request.query.keys = {{m_key.toStdString(), m_prefix}};
