@@ -46,6 +46,7 @@ void KeyHistory::setSource(KeySource* source) {
             refresh();
             if (m_unresolvedRevision != 0) findRevision(unresolvedRevision());
         });
+        connect(source, &KeySource::memberChanged, this, [this] { m_reload = true; });
         connect(source, &KeySource::compacted, this, &KeyHistory::refreshSoon);
         connect(source, &KeySource::selected, this, &KeyHistory::followSelection);
         connect(source, &KeySource::sessionChanged, this, &KeyHistory::restoreSelection);

@@ -62,6 +62,9 @@ void KeySource::chooseMember() {
     const ClusterApi& all = *session()->api();
     m_api.setClock(all.clock());
     m_api.setEndpoints(all.endpoints().mid(0, 1), all.credentials());
+    if (!m_api.reachable()) return;
+    const QString before = std::exchange(m_lastAddress, m_api.endpoints().front());
+    if (!before.isEmpty() && before != m_lastAddress) emit memberChanged();
 }
 
 const Roster::Endpoint* KeySource::endpoint() const {

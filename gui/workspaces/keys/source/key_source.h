@@ -104,6 +104,7 @@ public:
     ReaderFactory readerFactory() const;
 
 signals:
+    void memberChanged();  // the values that were read came from another node
     void compacted();
     void recoveredChanged();
     void overviewRequested();
@@ -124,6 +125,7 @@ private:
     void indexRecording();
 
     ClusterApi m_api;
+    QString m_lastAddress;
     QPointer<KeySelection> m_selection;
     QString m_store;                                   // see KeySelection::State::store
     std::shared_ptr<const keys::KeyReader> m_reader;   // of a recording or of files

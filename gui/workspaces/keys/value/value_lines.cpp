@@ -88,6 +88,10 @@ void ValueLines::setSource(KeySource* source) {
     m_source = source;
     if (source) {
         connect(source, &KeySource::replaced, this, [this] { m_values.reset(); });
+        connect(source, &KeySource::memberChanged, this, [this] {
+            m_values.reset();
+            ask();
+        });
         connect(source, &KeySource::changed, this, [this] {
             if (m_outdated && !m_asking) ask();  // no node was reachable for the last read
         });

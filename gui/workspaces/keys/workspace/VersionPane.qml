@@ -66,6 +66,10 @@ FocusScope {
                 moved.ask()
         }
     }
+    Connections {
+        target: root.browser.source
+        function onMemberChanged() { versions.reload() }
+    }
     Later {
         id: moved
         onDue: root.scrollTo(root.b)
