@@ -541,6 +541,13 @@
             <numerusform>%Ln versions in %1 generations</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln older versions</source>
+        <translation>
+            <numerusform>%Ln older version</numerusform>
+            <numerusform>%Ln older versions</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>WatchPools</name>

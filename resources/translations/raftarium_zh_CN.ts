@@ -5389,10 +5389,6 @@
         <translation>它记录集群使用的 etcd 版本，不改变任何键。</translation>
     </message>
     <message>
-        <source>It changes no keys. A new leader appends an empty entry, because committing an entry of its own term also commits all earlier ones.</source>
-        <translation>它不改变任何键。新领导者会追加一个空条目，因为提交本任期的条目时，之前的所有条目也会随之提交。</translation>
-    </message>
-    <message>
         <source>It belongs to etcd’s old v2 API, so it changes no v3 keys.</source>
         <translation>它属于 etcd 旧的 v2 API，不改变任何 v3 键。</translation>
     </message>
@@ -5473,20 +5469,44 @@
         <translation>从文件中看不出它是否被拒绝。如果没有被拒绝：{0}</translation>
     </message>
     <message>
-        <source>did not exist at the comparison</source>
-        <translation>比较时不存在</translation>
-    </message>
-    <message>
-        <source>was {0} at the comparison, from revision {1}</source>
-        <translation>比较时为 {0}（来自修订版本 {1}）</translation>
-    </message>
-    <message>
-        <source>was {0} at the comparison</source>
-        <translation>比较时为 {0}</translation>
-    </message>
-    <message>
         <source>changed: {0}</source>
         <translation>已修改：{0}</translation>
+    </message>
+    <message>
+        <source>{0} for all keys in the range</source>
+        <translation>范围内所有键的 {0}</translation>
+    </message>
+    <message>
+        <source>the files do not show whether {0}</source>
+        <translation>文件无法确定 {0} 是否成立</translation>
+    </message>
+    <message>
+        <source>true</source>
+        <translation>成立</translation>
+    </message>
+    <message>
+        <source>false</source>
+        <translation>不成立</translation>
+    </message>
+    <message>
+        <source>{0} is {1}: the key did not exist</source>
+        <translation>{0} {1}：当时键不存在</translation>
+    </message>
+    <message>
+        <source>{0} is {1}</source>
+        <translation>{0} {1}</translation>
+    </message>
+    <message>
+        <source>{0} is {1}: it was {2}</source>
+        <translation>{0} {1}：当时是 {2}</translation>
+    </message>
+    <message>
+        <source>It changes no keys. A new leader appends an empty entry, because committing an entry of its own term also commits all earlier ones. A leader also leaves one in place of a membership change that arrives while another is pending.</source>
+        <translation>它不改变任何键。新领导者会追加一个空条目，因为提交本任期的条目时，之前的所有条目也会随之提交。如果上一次成员变更尚未完成，领导者也会用空条目代替新的成员变更。</translation>
+    </message>
+    <message>
+        <source>{1} revoked the lease, which deletes its keys. {0}</source>
+        <translation>{1} 撤销了租约，它的键随之删除。{0}</translation>
     </message>
 </context>
 <context>
@@ -7707,6 +7727,14 @@
         <source>The file lacks {0} of the doubtful keys, because they may not have existed. Restore shows what is known about them: {1}</source>
         <translation>文件中缺少 {0} 个存疑的键，因为它们当时可能不存在。“恢复”会显示关于它们的已知信息：{1}</translation>
     </message>
+    <message>
+        <source>its lease was revoked</source>
+        <translation>它的租约被撤销</translation>
+    </message>
+    <message>
+        <source>lease {0} was revoked</source>
+        <translation>租约 {0} 被撤销</translation>
+    </message>
 </context>
 <context>
     <name>HistoryAxis</name>
@@ -8240,6 +8268,10 @@
         <source>Doubtful: this key’s latest state is a guess. It could also be %1.</source>
         <translation>存疑：此键的最新状态只是猜测，也可能是 %1。</translation>
     </message>
+    <message>
+        <source>The version at revision %1 is not stored</source>
+        <translation>存储中没有修订版本 %1 时的版本</translation>
+    </message>
 </context>
 <context>
     <name>KeyList</name>
@@ -8362,6 +8394,10 @@
     <message>
         <source>There were no keys at revision %1</source>
         <translation>修订版本 %1 时还没有任何键</translation>
+    </message>
+    <message>
+        <source>A read failed, so the keys are shown as of revision %1.</source>
+        <translation>读取失败，显示的是截至修订版本 %1 的键。</translation>
     </message>
 </context>
 <context>
@@ -9716,8 +9752,20 @@
         <translation>%1（未检查）</translation>
     </message>
     <message>
-        <source>Raft compares logs, not stored data, so it does not repair this. Wipe or replace each node that has wrong data, and then disarm any alarm.</source>
-        <translation>Raft 只比较日志，不比较存储的数据，因此不会自行修复。请清空或替换数据有误的节点，然后解除告警。</translation>
+        <source>Raft compares logs, not stored data, so it does not repair this. Keep a copy of each node’s data first, because the majority can be wrong. Then replace each node that has wrong data, and disarm any alarm.</source>
+        <translation>Raft 只比较日志，不比较存储的数据，因此不会自行修复。多数节点也可能是错的，所以请先备份每个节点的数据，再替换数据有误的节点，然后解除告警。</translation>
+    </message>
+    <message>
+        <source>To compare the values, one member after another reads its whole store, which can delay writes for a second or more.</source>
+        <translation>比较值时，各成员会依次读取整个存储，写入可能因此延迟一秒或更久。</translation>
+    </message>
+    <message>
+        <source>Comparing…</source>
+        <translation>正在比较…</translation>
+    </message>
+    <message>
+        <source>Compare values</source>
+        <translation>比较值</translation>
     </message>
 </context>
 <context>
@@ -13628,6 +13676,10 @@
         <source>These keys or their values look like plain text, but this format uses Base64, so they are decoded to binary data: {0}. To import plain text, use rows with only &quot;key&quot; and &quot;value&quot;.</source>
         <translation>以下键或它们的值看起来是纯文本，但此格式使用 Base64，因此会被解码为二进制数据：{0}。若要导入纯文本，请使用只含“key”和“value”的行。</translation>
     </message>
+    <message>
+        <source>the key &quot;{0}&quot; and its value take {1} bytes, which is too large for the cluster. Leave the key out, or raise --max-request-bytes</source>
+        <translation>键“{0}”和它的值共 {1} 字节，超出了集群的限制。请去掉这个键，或调大 --max-request-bytes</translation>
+    </message>
 </context>
 <context>
     <name>PlanView</name>
@@ -13821,10 +13873,6 @@
     <message>
         <source>This discards {0} ({1}).</source>
         <translation>这会丢弃 {0}（{1}）。</translation>
-    </message>
-    <message>
-        <source>Keep the other members stopped, and add them back later with empty data directories.</source>
-        <translation>让其他成员保持停止，之后再用空的数据目录把它们加回集群。</translation>
     </message>
     <message>
         <source>Start the remaining members only after a leader is elected, because a member with an older log could otherwise win.</source>
@@ -14137,10 +14185,6 @@
     <message>
         <source>If the learner {0} is still listed afterward, run “etcdctl member remove {1}”.</source>
         <translation>如果之后 learner {0} 仍在成员列表中，请运行“etcdctl member remove {1}”。</translation>
-    </message>
-    <message>
-        <source>Do not start {0} from its old files. Run “etcdctl member remove {1}”, and add it back with an empty data directory.</source>
-        <translation>不要用旧文件启动 {0}。请运行“etcdctl member remove {1}”，再用空的数据目录把它加回来。</translation>
     </message>
     <message>
         <source>{0} remains a learner. To make it a voter, start it and run “etcdctl member promote {1}”.</source>
@@ -14489,6 +14533,42 @@
     <message>
         <source>Its database is missing or empty, so it would replay its whole WAL and serve the result unchecked. A replay can produce different data than the lost database had, for example after an upgrade or --force-new-cluster.</source>
         <translation>它的数据库缺失或为空，因此会重放整个 WAL，并且不经核对就用重放结果对外提供服务。重放得到的数据可能与丢失的数据库不同，例如在升级或使用 --force-new-cluster 之后。</translation>
+    </message>
+    <message>
+        <source>The result lacks committed versions that are in {0}. Their keys: {1}</source>
+        <translation>恢复结果缺少 {0} 中已提交的版本。涉及的键：{1}</translation>
+    </message>
+    <message>
+        <source>The result differs from {0} at the same revision, and the files cannot prove which is right. The keys: {1}</source>
+        <translation>恢复结果与 {0} 在同一修订版本上不一致，文件无法证明哪一方正确。涉及的键：{1}</translation>
+    </message>
+    <message>
+        <source>The result cannot be fully compared with {0}, because the history of these keys was compacted: {1}</source>
+        <translation>这些键的历史已被压缩，所以无法把恢复结果与 {0} 完整比较：{1}</translation>
+    </message>
+    <message>
+        <source>The result has some values of {0} at other revisions, so their histories differ.</source>
+        <translation>{0} 的部分值在恢复结果中位于其他修订版本，说明两者的历史不同。</translation>
+    </message>
+    <message>
+        <source>The result cannot be fully compared with {0}, because a file cannot be read or replayed.</source>
+        <translation>有文件无法读取或重放，所以无法把恢复结果与 {0} 完整比较。</translation>
+    </message>
+    <message>
+        <source>Keep the other members stopped. Keep a copy of their files, and then add them back with empty data directories.</source>
+        <translation>让其他成员保持停止。先备份它们的文件，再用空的数据目录把它们加回集群。</translation>
+    </message>
+    <message>
+        <source>Do not start {0} from its old files, but keep a copy of them. Then run “etcdctl member remove {1}”, and add it back with an empty data directory.</source>
+        <translation>不要用旧文件启动 {0}，但要保留这些文件的副本。然后运行“etcdctl member remove {1}”，再用空的数据目录把它加回来。</translation>
+    </message>
+    <message>
+        <source>The members have different data, and a majority does not show which is right. “{0}” keeps every value that was found. Check the keys that differ before you choose it.</source>
+        <translation>各成员的数据不一致，而多数派不能说明哪一方正确。“{0}”保留了找到的所有值。选择它之前，请先核对不一致的键。</translation>
+    </message>
+    <message>
+        <source>The members have different data, and no option keeps all of it. Check what each option lacks, and keep all the directories.</source>
+        <translation>各成员的数据不一致，没有一个方案能保留全部数据。请核对每个方案缺少什么，并保留所有目录。</translation>
     </message>
 </context>
 <context>
@@ -18992,14 +19072,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>{0}：在已应用索引 {1} 处，修订版本为 {2}</translation>
     </message>
     <message>
-        <source>that takes the root role</source>
-        <translation>这需要 root 角色</translation>
-    </message>
-    <message>
-        <source>a database is larger than {0} MiB</source>
-        <translation>有数据库大于 {0} MiB</translation>
-    </message>
-    <message>
         <source>a request failed or timed out</source>
         <translation>有请求失败或超时</translation>
     </message>
@@ -19012,8 +19084,20 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>未比较 {0} 上的数据</translation>
     </message>
     <message>
-        <source>The hashes were not compared: {0}</source>
-        <translation>未比较哈希：{0}</translation>
+        <source>hashing needs the root role</source>
+        <translation>计算哈希需要 root 角色</translation>
+    </message>
+    <message>
+        <source>a database has more than {0} MiB in use</source>
+        <translation>有数据库的已用空间超过 {0} MiB</translation>
+    </message>
+    <message>
+        <source>a remote cluster is hashed only on request</source>
+        <translation>远程集群只在你要求时才计算哈希</translation>
+    </message>
+    <message>
+        <source>The values were not compared, because {0}</source>
+        <translation>未比较值，因为{0}</translation>
     </message>
 </context>
 <context>
@@ -19601,6 +19685,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>Hide events (%L1)</source>
         <translation>隐藏事件（%L1）</translation>
+    </message>
+    <message>
+        <source>Reading from %1</source>
+        <translation>从 %1 读取</translation>
     </message>
 </context>
 <context>
@@ -20302,6 +20390,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>The files do not record how much time this lease had left.</source>
         <translation>文件中没有记录此租约的剩余时间。</translation>
     </message>
+    <message>
+        <source>Lease revoked</source>
+        <translation>租约已撤销</translation>
+    </message>
 </context>
 <context>
     <name>VersionPane</name>
@@ -20359,6 +20451,12 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>earlier values are unknown</source>
         <translation>更早的值未知</translation>
     </message>
+    <message numerus="yes">
+        <source>%Ln older versions</source>
+        <translation>
+            <numerusform>%Ln 个较早的版本</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>VersionSeparator</name>
@@ -20385,6 +20483,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>Compacted at %1</source>
         <translation>已压缩至 %1</translation>
+    </message>
+    <message>
+        <source>Show the latest versions</source>
+        <translation>显示最新的版本</translation>
     </message>
 </context>
 <context>
@@ -20882,10 +20984,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>“{0}”被当作文本搜索了。要表示同时满足，用空格分隔即可。</translation>
     </message>
     <message>
-        <source>&quot;lease:&quot; needs an ID in hex, not &quot;{0}&quot;</source>
-        <translation>“lease:”需要十六进制的 ID，而不是“{0}”</translation>
-    </message>
-    <message>
         <source>no record has a field named &quot;{0}&quot;</source>
         <translation>没有任何记录含有名为“{0}”的字段</translation>
     </message>
@@ -20944,6 +21042,14 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>{0}  keeps its lease</source>
         <translation>{0}  保留原租约</translation>
+    </message>
+    <message>
+        <source>&quot;lease:&quot; needs an ID in hex or decimal, not &quot;{0}&quot;</source>
+        <translation>“lease:”需要十六进制或十进制的 ID，而不是“{0}”</translation>
+    </message>
+    <message>
+        <source>no metadata</source>
+        <translation>没有元数据</translation>
     </message>
 </context>
 <context>
@@ -21005,20 +21111,8 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>创建这个条目的领导者的任期。索引和任期都相同的两个条目，在任何节点上都是同一个条目。</translation>
     </message>
     <message>
-        <source>The entry’s position in the log. If a later record has the same index, a new leader has overwritten this entry.</source>
-        <translation>条目在日志中的位置。如果后面的记录有相同的索引，说明新领导者覆盖了这个条目。</translation>
-    </message>
-    <message>
-        <source>The command that every node applies once the entry is committed. It is empty in a new leader’s first entry.</source>
-        <translation>条目提交后每个节点都要应用的命令。新领导者的第一个条目没有命令。</translation>
-    </message>
-    <message>
         <source>The term, vote and commit index that Raft must remember across a restart. Only the last HardState in the WAL counts.</source>
         <translation>Raft 重启后必须记得的任期、选票和提交索引。WAL 中只有最后一条 HardState 有效。</translation>
-    </message>
-    <message>
-        <source>The highest term that this node has seen. It is fsynced before the node responds, so the node never returns to an older term.</source>
-        <translation>这个节点见过的最高任期。节点先让它落盘再应答，因此绝不会退回旧任期。</translation>
     </message>
     <message>
         <source>The member that this node voted for in this term, or 0. Saving it keeps a restarted node from voting twice in one term.</source>
@@ -21081,10 +21175,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>这次变更涉及的成员的 ID。</translation>
     </message>
     <message>
-        <source>Data that Raft passes on without reading it. etcd stores the member’s name and peer URLs here, as JSON.</source>
-        <translation>Raft 只负责传递、不作解读的数据。etcd 在这里以 JSON 保存成员的名称和 peer URL。</translation>
-    </message>
-    <message>
         <source>A change of several members at once, through a joint configuration. Without any changes, it ends the joint configuration.</source>
         <translation>通过联合配置一次变更多个成员。不含任何变更时，表示退出联合配置。</translation>
     </message>
@@ -21099,18 +21189,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>etcd’s wrapper for a request that goes through Raft. It holds one request, and a header that says who sent it.</source>
         <translation>etcd 对经过 Raft 的请求所做的封装，包含一个请求，以及说明发送者的请求头。</translation>
-    </message>
-    <message>
-        <source>Identifies the request and its user. Every node checks the user’s permissions when it applies the entry.</source>
-        <translation>标明请求及其用户。每个节点在应用条目时都会检查该用户的权限。</translation>
-    </message>
-    <message>
-        <source>The etcd user who sent the request. It is set only while authentication is enabled.</source>
-        <translation>发送请求的 etcd 用户。只有启用了认证才会填写。</translation>
-    </message>
-    <message>
-        <source>The revision of the users and roles when the request was authenticated. If they have changed since, the request is rejected.</source>
-        <translation>请求通过认证时用户和角色的修订版本。如果此后它们有过变化，请求会被拒绝。</translation>
     </message>
     <message>
         <source>A field inside the stored value. Raft and etcd’s store treat that value as plain bytes, and Raftarium decodes it only to show it.</source>
@@ -21163,10 +21241,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>The key to delete, or the start of the range.</source>
         <translation>要删除的键，或者范围的起点。</translation>
-    </message>
-    <message>
-        <source>The first key after the range. For a prefix, it is the prefix with its last byte raised by one, so /a/ ends at /a0.</source>
-        <translation>范围之后的第一个键。对于前缀，就是把前缀的最后一个字节加一，所以 /a/ 的终点是 /a0。</translation>
     </message>
     <message>
         <source>Reads keys. A read is normally not logged, and appears here as part of a transaction that can write.</source>
@@ -21253,10 +21327,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>与键的版本相比较的数。版本是键创建以来的写入次数，键不存在时为 0。</translation>
     </message>
     <message>
-        <source>The number that the key’s create revision is compared with. Comparing with 0 asks whether the key exists.</source>
-        <translation>与键的创建修订版本相比较的数。与 0 比较就是判断键是否存在。</translation>
-    </message>
-    <message>
         <source>The number that the key’s mod revision is compared with. Equality means that nobody has changed the key since the client read it.</source>
         <translation>与键的修改修订版本相比较的数。两者相等，说明客户端读取之后没有人改过这个键。</translation>
     </message>
@@ -21285,10 +21355,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>创建租约。续约不写日志，因为只有领导者记录剩余时间。</translation>
     </message>
     <message>
-        <source>How many seconds the lease lasts without a keepalive.</source>
-        <translation>不续约时租约能持续多少秒。</translation>
-    </message>
-    <message>
         <source>The ID of the new lease, in hex. It is chosen before the request is logged, so that all nodes use the same one.</source>
         <translation>新租约的 ID（十六进制）。它在写入日志之前就已选定，所以所有节点使用同一个 ID。</translation>
     </message>
@@ -21311,10 +21377,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>The seconds that the lease had left. A keepalive resets this to 0, which stands for the full TTL.</source>
         <translation>租约还剩多少秒。续约会把它重置为 0，表示完整的 TTL。</translation>
-    </message>
-    <message>
-        <source>Raises, disarms or lists alarms. It goes through the log, so all nodes start rejecting writes at the same entry.</source>
-        <translation>触发、解除或列出告警。它经过日志，所以所有节点从同一个条目开始拒绝写入。</translation>
     </message>
     <message>
         <source>Whether the request lists, raises or disarms alarms.</source>
@@ -21341,24 +21403,8 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>查询是否启用了认证。etcd 把这次读取写入日志，以保证响应是最新的。</translation>
     </message>
     <message>
-        <source>A login. It is logged so that every node accepts the token that the client receives.</source>
-        <translation>一次登录。写入日志是为了让每个节点都接受客户端拿到的令牌。</translation>
-    </message>
-    <message>
         <source>The user who logs in.</source>
         <translation>登录的用户。</translation>
-    </message>
-    <message>
-        <source>The password, which Raftarium never shows. Older releases of etcd log it as plain text, and newer ones leave it empty.</source>
-        <translation>密码，Raftarium 从不显示它。较早的 etcd 版本以明文写入日志，较新的版本则留空。</translation>
-    </message>
-    <message>
-        <source>The random part of the token that the client receives. Raftarium never shows it.</source>
-        <translation>客户端拿到的令牌中的随机部分。Raftarium 从不显示它。</translation>
-    </message>
-    <message>
-        <source>The bcrypt hash of the password, computed once so that all nodes store the same one. Raftarium never shows it.</source>
-        <translation>密码的 bcrypt 哈希值，只计算一次，所以所有节点保存的都相同。Raftarium 从不显示它。</translation>
     </message>
     <message>
         <source>Creates a user, who has no permissions until it is granted a role.</source>
@@ -21377,16 +21423,8 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>为 true 时，该用户没有密码，只能凭客户端证书登录。</translation>
     </message>
     <message>
-        <source>Deletes a user, whose tokens then stop working.</source>
-        <translation>删除用户，其令牌随之失效。</translation>
-    </message>
-    <message>
         <source>Reads a user’s roles. etcd logs this read so that the response is up to date.</source>
         <translation>读取用户的角色。etcd 把这次读取写入日志，以保证响应是最新的。</translation>
-    </message>
-    <message>
-        <source>Changes a user’s password. The user must then log in again.</source>
-        <translation>修改用户的密码。之后该用户必须重新登录。</translation>
     </message>
     <message>
         <source>Gives a user a role, and so that role’s permissions.</source>
@@ -21549,8 +21587,76 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>为 true 时，v2 写入只更新键的 TTL，不通知 watcher。</translation>
     </message>
     <message>
-        <source>Ends a lease and deletes its keys, all in one revision. The leader logs the same request when a lease expires, so the WAL cannot show which happened.</source>
-        <translation>结束租约并删除它的键，全部属于同一个修订版本。租约过期时领导者写入的也是这种请求，所以从 WAL 看不出是过期还是撤销。</translation>
+        <source>The entry’s position in the log. If a later record has the same or a lower index, a new leader has overwritten this entry.</source>
+        <translation>条目在日志中的位置。如果后面的记录有相同或更小的索引，说明新领导者覆盖了这个条目。</translation>
+    </message>
+    <message>
+        <source>The command that every node applies once the entry is committed. It is empty in a new leader’s first entry, and in place of a membership change that the leader dropped.</source>
+        <translation>条目提交后每个节点都要应用的命令。新领导者的第一个条目没有命令，被领导者丢弃的成员变更也会留下这样的空条目。</translation>
+    </message>
+    <message>
+        <source>This node’s current term. It is fsynced before the node responds, so the node never returns to an older term.</source>
+        <translation>这个节点当前的任期。节点先让它落盘再应答，因此绝不会退回旧任期。</translation>
+    </message>
+    <message>
+        <source>Data that Raft passes on without reading it. etcd stores the member’s peer URLs here, as JSON. Only the initial members also have a name here.</source>
+        <translation>Raft 只负责传递、不作解读的数据。etcd 在这里以 JSON 保存成员的 peer URL。只有初始成员在这里还带有名称。</translation>
+    </message>
+    <message>
+        <source>Identifies the request and its user. Every node checks the user’s permissions when it applies the entry, except for lease grants, compactions and alarms.</source>
+        <translation>标明请求及其用户。每个节点在应用条目时都会检查该用户的权限，但创建租约、压缩和告警除外。</translation>
+    </message>
+    <message>
+        <source>The etcd user who sent the request. With --client-cert-auth, it can be the Common Name of the client’s certificate, even if authentication is disabled.</source>
+        <translation>发送请求的 etcd 用户。使用 --client-cert-auth 时，即使没有启用认证，这里也可能是客户端证书的 Common Name。</translation>
+    </message>
+    <message>
+        <source>The revision of the users and roles when the request was authenticated. If they have changed since, a request on keys is rejected.</source>
+        <translation>请求通过认证时用户和角色的修订版本。如果此后它们有过变化，针对键的请求会被拒绝。</translation>
+    </message>
+    <message>
+        <source>The first key after the range, or a single zero byte for no upper bound. For a prefix, it is the prefix with its last byte raised by one, so /a/ ends at /a0.</source>
+        <translation>范围之后的第一个键；单个零字节表示没有上界。对于前缀，就是把前缀的最后一个字节加一，所以 /a/ 的终点是 /a0。</translation>
+    </message>
+    <message>
+        <source>The number that the key’s create revision is compared with. It equals 0 if the key does not exist.</source>
+        <translation>与键的创建修订版本相比较的数。键不存在时，创建修订版本为 0。</translation>
+    </message>
+    <message>
+        <source>How many seconds the lease lasts without a keepalive. A TTL below the minimum, 2 seconds by default, is raised when it is applied.</source>
+        <translation>不续约时租约能持续多少秒。低于下限（默认 2 秒）的 TTL 会在应用时被调高。</translation>
+    </message>
+    <message>
+        <source>Ends a lease and deletes its keys, all in one revision. The leader logs the same request when a lease expires, so only a user other than root shows that a client revoked it.</source>
+        <translation>结束租约并删除它的键，全部属于同一个修订版本。租约过期时领导者写入的也是这种请求，所以只有用户不是 root 时，才能确定是客户端撤销的。</translation>
+    </message>
+    <message>
+        <source>Raises, disarms or lists alarms. It goes through the log, so all nodes start rejecting writes at the same entry. Under NOSPACE, deletions and lease revocations still pass.</source>
+        <translation>触发、解除或列出告警。它经过日志，所以所有节点从同一个条目开始拒绝写入。在 NOSPACE 告警下，仍然可以删除键和撤销租约。</translation>
+    </message>
+    <message>
+        <source>A login. It is logged so that every node accepts the client’s simple token. A JWT is valid on every node anyway.</source>
+        <translation>一次登录。写入日志是为了让每个节点都接受客户端的 simple 令牌。JWT 则本来就在所有节点上有效。</translation>
+    </message>
+    <message>
+        <source>The password, which the app never shows. Older releases of etcd log it as plain text, and newer ones leave it empty.</source>
+        <translation>密码，应用从不显示它。较早的 etcd 版本以明文写入日志，较新的版本则留空。</translation>
+    </message>
+    <message>
+        <source>The random part of a simple token, which a JWT does not use. The app never shows it.</source>
+        <translation>simple 令牌中的随机部分，JWT 不使用它。应用从不显示它。</translation>
+    </message>
+    <message>
+        <source>The bcrypt hash of the password, computed once so that all nodes store the same one. The app never shows it.</source>
+        <translation>密码的 bcrypt 哈希值，只计算一次，所以所有节点保存的都相同。应用从不显示它。</translation>
+    </message>
+    <message>
+        <source>Deletes a user, whose requests are then denied.</source>
+        <translation>删除用户，此后该用户的请求会被拒绝。</translation>
+    </message>
+    <message>
+        <source>Changes a user’s password. It revokes the user’s simple tokens. A JWT is not revoked, but its old auth revision fails requests on keys.</source>
+        <translation>修改用户的密码，并吊销其 simple 令牌。JWT 不会被吊销，但其中的认证修订版本已过时，针对键的请求会失败。</translation>
     </message>
 </context>
 <context>
@@ -23608,6 +23714,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>%1. A wrong value could go unnoticed.</source>
         <translation>%1。错误的值可能不会被发现。</translation>
     </message>
+    <message>
+        <source>%1. Later writes were not compared.</source>
+        <translation>%1。此后的写入未比较。</translation>
+    </message>
 </context>
 <context>
     <name>raftarium::gui::DiskMoment</name>
@@ -25654,6 +25764,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>recorded commit %1</source>
         <translation>已记录的提交索引 %1</translation>
+    </message>
+    <message>
+        <source>%1–%2 only in a snapshot</source>
+        <translation>%1–%2 仅在快照中</translation>
     </message>
 </context>
 <context>
