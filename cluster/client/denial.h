@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#pragma once
+// SPDX-FileCopyrightText: The Raftarium authors
 
 // These functions recognize a request that failed because of who sent it. Repeating such a request does not help.
+#pragma once
 
 #include "cluster/base/api_error.h"
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#pragma once
+// SPDX-FileCopyrightText: The Raftarium authors
 
 // These functions read the part of a key's history that has a given revision, however many versions the key has.
+#pragma once
 
 #include "cluster/keys/key_reader.h"
 

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
 // This file finds the names in a condition that no cluster can have, such as 'Leader' or the fourth of three nodes.
 #include "cluster/base/byte_text.h"
 #include "cluster/lesson/expression.h"

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
 #include "cluster/os/rename_all.h"
 
 #include <filesystem>

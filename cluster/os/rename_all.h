@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#pragma once
+// SPDX-FileCopyrightText: The Raftarium authors
 
 // renameAll() renames several files or directories as one step, so that a failure leaves no mix of old and new.
+#pragma once
 
 #include "cluster/base/result.h"
 

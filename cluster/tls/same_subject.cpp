@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
 #include "cluster/tls/same_subject.h"
 
 #include "cluster/tls/openssl_types_internal.h"

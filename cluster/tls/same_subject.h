@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#pragma once
+// SPDX-FileCopyrightText: The Raftarium authors
 
 // OpenSSL takes a certificate for self-signed if it has its issuer's subject and no authority key ID, which cfssl
 // leaves out in that case. Go, and therefore etcd, checks the signature instead.
+#pragma once
 
 #include <openssl/types.h>
 

@@ -35,6 +35,32 @@ class TestOs : public QObject {
 private slots:
     void init() { m_folder.emplace(); }
 
+    void twoWritersDoNotShareAFile() {
+        for (const std::string& name : {std::string("out"), std::string(255, 'n')}) {
+            QVERIFY(writeAtomically(path(name), [&](const std::string& partial) {
+                std::ofstream(partial) << "first";
+                return writeTextAtomically(path(name), "second");
+            }));
+            QCOMPARE(firstLineOf(name), "first");
+        }
+    }
+
+    void renamesAreUndoneWhereverOneFails() {
+        for (const char* name : {"a", "a.new", "b", "b.new"}) QVERIFY(writeTextAtomically(path(name), name));
+        const std::vector<Rename> renames{{path("a"), path("a.old")},
+                                          {path("a.new"), path("a")},
+                                          {path("b"), path("b.old")},
+                                          {path("b.new"), path("b")}};
+        for (std::size_t failing = 0; failing <= renames.size(); ++failing) {
+            std::vector<Rename> broken = renames;
+            if (failing < broken.size()) broken[failing].to = path("no/such/folder");
+            QVERIFY(!renameAll(broken, [] { return base::Error{base::Errc::noSpace, "full"}; }));
+            for (const char* name : {"a", "a.new", "b", "b.new"}) QCOMPARE(firstLineOf(name), name);
+        }
+        QVERIFY(renameAll(renames, [] { return base::Status(); }));
+        QCOMPARE(firstLineOf("a") + firstLineOf("b") + firstLineOf("b.old"), "a.newb.newb");
+    }
+
     void aFailedWriteLeavesNoFile() {
         const auto failHalfway = [&](const std::string& partial) -> base::Status {
             std::ofstream(partial) << "half";
@@ -110,4 +136,5 @@ private slots:
 
 using raftarium::os::TestOs;
 RAFTARIUM_TEST_CLASS(TestOs)
+#include "cluster/os/rename_all.h"
 #include "test_os.moc"

@@ -11,23 +11,23 @@
 #include "gui/workspaces/wal/workspace/record_list.h"
 #include "tests/bench/resident_memory.h"
 #include "tests/bench/server_process.h"
+#include "tests/bench/window_timing.h"
 
-#include <QDir>
 #include <QElapsedTimer>
 #include <QGuiApplication>
 #include <QProcess>
 #include <QQuickItem>
-#include <QTemporaryDir>
 
 #include <algorithm>
 #include <cstdio>
 
 using namespace raftarium;
+using namespace raftarium::bench;
 
 namespace {
 
 constexpr std::uint64_t kKeys = 200'000;
-constexpr int kSelections = 40, kTimeoutMs = 120'000;
+constexpr int kSelections = 40, kLimitMs = 100;
 
 std::string fill(const std::string& etcd, const std::string& directory, bench::ServerGroup& group) {
     if (std::string error = bench::ServerGroup::start(etcd, 1, directory, {"--max-wals=0"}, group); !error.empty())
@@ -43,38 +43,6 @@ std::string fill(const std::string& etcd, const std::string& directory, bench::S
     const auto report = load::runLoad(puts, {});
     group.stop();
     return report ? report->firstError : report.error().text;
-}
-
-// Returns the milliseconds until the condition holds, or a negative number if it never does.
-template <typename Condition>
-double timeUntil(const QElapsedTimer& since, Condition condition) {
-    while (!condition()) {
-        if (since.elapsed() > kTimeoutMs) return -1;
-        QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
-    }
-    return static_cast<double>(since.nsecsElapsed()) / 1e6;
-}
-
-template <typename Select, typename Condition>
-bool measureSelections(const char* what, Select select, Condition isShown) {
-    std::vector<double> times;
-    for (int i = 0; i < kSelections; ++i) {
-        QElapsedTimer since;
-        since.start();
-        select(i);
-        times.push_back(timeUntil(since, isShown));
-    }
-    std::ranges::sort(times);
-    std::printf("  selecting %-9s median %5.1f ms, longest %5.1f ms (limit: 100 ms)\n", what, times[times.size() / 2],
-                times.back());
-    return times.front() >= 0;
-}
-
-QQuickItem* itemNamed(QQuickItem* from, const QString& name) {
-    if (from->objectName() == name) return from;
-    for (QQuickItem* child : from->childItems())
-        if (QQuickItem* found = itemNamed(child, name)) return found;
-    return nullptr;
 }
 
 bool measureWindow(const QString& data, double dumpMs) {
@@ -106,7 +74,7 @@ bool measureWindow(const QString& data, double dumpMs) {
 
     base::Rng rng(1);
     const auto selectEntry = [&](int) { list.goToIndex(QString::number(100 + rng.below(kKeys - 100))); };
-    bool measured = indexMs >= 0 && measureSelections("an entry:", selectEntry, showsEntry);
+    bool measured = indexMs >= 0 && measureSelections("an entry:", kSelections, kLimitMs, selectEntry, showsEntry);
     QByteArrayList keys;
     const inspect::KeyPage page = session.offline()->store()->range(inspect::RangeQuery::allKeys()).value();
     for (const inspect::KeyVersion& version : page.versions) keys << QByteArray::fromStdString(version.key);
@@ -116,7 +84,7 @@ bool measureWindow(const QString& data, double dumpMs) {
     auto& history = *itemNamed(root, QStringLiteral("keysWorkspace"))->findChild<gui::KeyHistory*>();
     measured =
         measured && measureSelections(
-                        "a key:", [&](int i) { history.choose(keys[20 * i]); },
+                        "a key:", kSelections, kLimitMs, [&](int i) { history.choose(keys[20 * i]); },
                         [&] { return history.written() && session.links()->entry() && isIdle("keysWorkspace"); });
     return application.close() && measured;
 }
@@ -124,10 +92,8 @@ bool measureWindow(const QString& data, double dumpMs) {
 }  // namespace
 
 int main(int argc, char** argv) {
-    const QTemporaryDir home(QStringLiteral("bench-wal-XXXXXX"));  // on the disk that holds this folder
-    const QString folder = QDir(home.path()).absolutePath();
-    for (const char* name : {"XDG_DATA_HOME", "XDG_CONFIG_HOME", "XDG_CACHE_HOME", "XDG_RUNTIME_DIR"})
-        qputenv(name, folder.toUtf8());
+    const BenchmarkHome home;
+    const QString& folder = home.folder;
     gui::chooseRenderer();
     const QGuiApplication app(argc, argv);
     bench::ServerGroup group;  // it owns the data directory

@@ -88,6 +88,17 @@ set_property(TEST test_node_mix test_node_mixed_random test_cluster_clock_random
 raftarium_test(test_cluster_health COMMAND ${RAFTARIUM_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/cluster_health.py USES raftarium-node raftariumctl
   PROPERTIES LABELS e2e TIMEOUT 900 ENVIRONMENT RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 
+foreach(name operator_input operator_mistakes idle_window)
+  set(programs raftarium-node raftariumctl)
+  if(name STREQUAL idle_window)
+    set(programs raftarium)
+  endif()
+  if(RAFTARIUM_GUI OR NOT name STREQUAL idle_window)
+    raftarium_test(test_${name} COMMAND ${RAFTARIUM_PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/operator/${name}.py USES ${programs}
+      PROPERTIES LABELS e2e TIMEOUT 3600 ENVIRONMENT RAFTARIUM_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  endif()
+endforeach()
+
 # A sick disk under a node. A sanitizer's runtime wants to be the first library itself.
 if(NOT RAFTARIUM_SANITIZE)
   add_library(disk_faults MODULE disk_faults.cpp)

@@ -78,6 +78,35 @@ class ClusterConnect : public QObject {
 private slots:
     void initTestCase() { RAFTARIUM_SKIP_WITHOUT(etcdIsInstalled(), "etcd and etcdctl are not installed"); }
 
+    void valuesAreComparedOnlyOnRequest() {
+        const auto etcd = start("ee");
+        QVERIFY(etcd);
+        enableAuth(urlOf(*etcd, 0));
+        using Reason = observe::HashGap::Reason;
+        for (const std::string user : {"root", "ada"}) {
+            control::ConnectRequest connection{{urlOf(*etcd, 0)}, login(user)};
+            connection.requireKeys = false;
+            const std::shared_ptr<control::Cluster> cluster = control::connectCluster(connection).cluster;
+            QVERIFY(cluster);
+            QVERIFY(waitUntil([&] { return countUnreachable(*cluster) == 0; }));
+            std::atomic<int> gaps = 0, comparisons = 0;
+            std::atomic<Reason> reason = Reason::none;
+            const auto count = [&](const std::vector<observe::Event>& events) {
+                const auto gap = observe::hashGapIn(std::get<observe::ActionTaken>(events.at(0).kind));
+                if (gap) reason = gap->reason;
+                ++(gap ? gaps : comparisons);
+            };
+            const auto request = std::make_shared<control::HashRequest>();
+            const auto monitor = control::withStoreComparisons({count, {}, {}}, cluster, nullptr, {}, request);
+            QVERIFY(waitUntil([&] { return gaps == 1; }));
+            QVERIFY(comparisons == 0 && (user != "root" || reason == Reason::notRequested));
+            request->request();
+            QVERIFY(waitUntil([&] { return gaps == 2; }));
+            QCOMPARE(reason.load(), user == "root" ? Reason::none : Reason::denied);
+            QCOMPARE(comparisons.load(), user == "root" ? 1 : 0);
+        }
+    }
+
     void addsNothingToTheLog_data() {
         QTest::addColumn<QString>("members");
         QTest::newRow("etcd 3.4") << "e";
@@ -458,4 +487,6 @@ private slots:
 };
 
 RAFTARIUM_TEST_CLASS(ClusterConnect)
+#include "cluster/control/feed/store_monitor.h"
+#include "cluster/observe/store_comparison.h"
 #include "cluster_connect.moc"

@@ -129,7 +129,7 @@ class TestHealth(unittest.TestCase):
         self.start()
         self.ctl("--cluster", "health", "user", "add", "root:secret")
         self.ctl("--cluster", "health", "auth", "enable")
-        self.assertIn("The hashes were not compared: that takes the root role, so add --user",
+        self.assertIn("The values were not compared, because hashing needs the root role; add --user",
                       self.data("partial")["messages"])
         node = self.follower()
         self.ctl("cluster", "stop", node)

@@ -95,6 +95,11 @@ Output restoreInto(const char* tool, const NodeCluster& cluster, int member, con
 
 class TestNodeRestore : public QObject {
     Q_OBJECT
+
+    static bool hasPartialFile(const QString& path) {
+        const QFileInfo file(path);
+        return !file.dir().entryList({file.fileName() + ".part*"}).isEmpty();
+    }
     QTemporaryDir m_directory;
     QString m_ours, m_etcds;  // snapshot files
     QByteArray m_oursView, m_etcdsView;
@@ -108,7 +113,7 @@ class TestNodeRestore : public QObject {
         const Output saved = runProgram("raftariumctl", {"--endpoints", cluster.endpoint(0), "snapshot", "save", file});
         QVERIFY2(saved.exitCode == 0, saved.err);
         QCOMPARE(saved.out, QByteArray("Snapshot saved at " + file.toUtf8() + "\n"));
-        QVERIFY(!QFile::exists(file + ".part"));
+        QVERIFY(!hasPartialFile(file));
         QCOMPARE(QFile::permissions(file) & (QFile::ReadGroup | QFile::ReadOther | QFile::WriteGroup),
                  QFile::Permissions());
         QCOMPARE(QFileInfo(file).size() % 512, 32);
@@ -245,7 +250,7 @@ private slots:
         const Output own = runProgram("raftariumctl", arguments), theirs = runProgram("etcdctl", arguments);
         QVERIFY(own.exitCode != 0);
         QCOMPARE(told(own), told(theirs));
-        QVERIFY(!QFile::exists(arguments.last()) && !QFile::exists(arguments.last() + ".part"));
+        QVERIFY(!QFile::exists(arguments.last()) && !hasPartialFile(arguments.last()));
     }
     void nobodyThere() {
         const QString file = m_directory.filePath("nobody.db");
@@ -254,7 +259,7 @@ private slots:
             runProgram("raftariumctl", {"--endpoints", nobody, "--dial-timeout=1s", "snapshot", "save", file});
         QCOMPARE(own.exitCode, 1);
         QVERIFY2(own.err.contains(nobody.toUtf8()), own.err);
-        QVERIFY(!QFile::exists(file) && !QFile::exists(file + ".part"));
+        QVERIFY(!QFile::exists(file) && !hasPartialFile(file));
     }
     void unwritableTarget() {
         NodeCluster cluster(Engine::raftarium, findPorts(1));

@@ -38,6 +38,22 @@ private slots:
                                           << "at n1 save ../x.db as bytes"
                                           << "x.yaml:4:";
     }
+    void impossibleNamesAreWarnings() {
+        for (const char* condition : {"roles('Leader') == 2", "role(n9) == 'leader'", "not 'done' == outcome('bob')",
+                                      "process(n1) != 'runing'", "leader == 'N1'", "commit(1) > 0"})
+            QVERIFY2(changed("leader != old", condition).value().warnings.starts_with("x.yaml:6: warning: "),
+                     condition);
+        for (const char* condition : {"role(old) == 'pre-candidate'", "outcome('n9') == ''", "follower(2) != n1"})
+            QCOMPARE(changed("leader != old", condition).value().warnings, "");
+        for (const exercise::Exercise& builtIn : exercise::builtInExercises()) QCOMPARE(builtIn.warnings, "");
+    }
+    void aLongConditionIsRejectedBriefly() {
+        for (const QString link : {"+1", " or 1", "*(1 and 1)"}) {
+            QVERIFY(changed("leader != old", "1" + link.repeated(500)));
+            const std::string error = changed("leader != old", "1" + link.repeated(60'000)).error().text;
+            QVERIFY(error.ends_with("at most 1000 operators") && error.size() < 500);
+        }
+    }
     void errorsAreReported() {
         QFETCH(QString, from);
         QFETCH(QString, to);

@@ -19,6 +19,7 @@
 #include <QTest>
 
 #include <filesystem>
+#include <random>
 #include <thread>
 
 namespace raftarium::gui {
@@ -144,6 +145,49 @@ private slots:
         QVERIFY(writer->compact(writer->put("filler", "v")->header.revision, true).ok() && putAndDelete("recent"));
         QTRY_COMPARE_WITH_TIMEOUT(history()->versionsStored(), 0, kWithinMs);
         cleanup();
+    }
+
+    void asOfAndLinksShowTheVersionThatEtcdHas() {
+        fixture::EtcdProcess etcd(m_folder.filePath("busy"));
+        QVERIFY(etcd.start());
+        const auto writer = client::EtcdClient::create({{etcd.clientUrl().toStdString()}, kWithinMs, kWithinMs});
+        std::mt19937 random(1);
+        for (int i = 0; i < 1000; ++i) {
+            if (i == 200) QVERIFY(writer->remove("busy").ok());
+            QVERIFY(writer->put(i % 200 < 5 || random() % 4 == 0 ? "other" : "busy", std::to_string(i)).ok());
+        }
+        std::vector<std::pair<std::int64_t, std::int64_t>> expected;  // the mod revision at a revision, or 0
+        for (const std::int64_t revision : {100, 990, 3, 204, 150, 600, 20, 320}) {
+            client::RangeOptions options;
+            options.revision = revision;
+            const auto found = writer->range("busy", options).value().kvs;
+            expected.emplace_back(revision, found.empty() ? 0 : found.front().modRevision);
+        }
+        for (const bool isLive : {true, false}) {
+            QVERIFY(
+                start((isLive ? QStringList{"--connect", etcd.clientUrl()} : QStringList{m_folder.filePath("busy")}) +
+                      QStringList{"--workspace", "keys"}));
+            QTRY_VERIFY_WITH_TIMEOUT(tree() && tree()->totalKeys() == 2, kWithinMs);
+            history()->choose("busy");
+            QTRY_VERIFY_WITH_TIMEOUT(history()->known(), kWithinMs);
+            QCOMPARE(history()->source()->member(), isLive ? "n1" : "");
+            const double newest = history()->newest();
+            for (const auto& each : expected) {
+                history()->source()->setPinnedRevision(static_cast<double>(each.first));
+                QTRY_VERIFY_WITH_TIMEOUT(history()->knowsAsOf(), kWithinMs);
+                QCOMPARE(history()->exists() ? history()->b() : 0, static_cast<double>(each.second));
+                QCOMPARE(history()->newest(), newest);
+            }
+            history()->source()->setPinnedRevision(0);
+            QTRY_COMPARE_WITH_TIMEOUT(history()->b(), newest, kWithinMs);
+            for (const auto& each : expected) {
+                if (each.second == 0) continue;
+                session()->selection()->selectRevision(static_cast<double>(each.second), 0);
+                QTRY_COMPARE_WITH_TIMEOUT(history()->b(), static_cast<double>(each.second), kWithinMs);
+            }
+            cleanup();
+            etcd.stop();
+        }
     }
 
     void aSnapshotIsPrivate() {

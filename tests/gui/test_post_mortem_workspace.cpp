@@ -93,6 +93,23 @@ private Q_SLOTS:
         QThreadPool::globalInstance()->waitForDone();
     }
 
+    void anEntrysFateUsesAllMembers() {
+        fixture::FakeLog deposed = m_log;
+        const raft::Index lost = deposed.put("k5", "LOST");
+        write(1, deposed, 30, 30);
+        m_log.elect(3);
+        for (const std::uint64_t id : {2U, 3U}) write(id, m_log, lost, 30);
+        openFolder();
+        OfflineSource& files = *m_session->offline();
+        files.select(files.paths().front());
+        QTRY_COMPARE_WITH_TIMEOUT(files.state(), OfflineSource::Loaded, kWithinMs);
+        const inspect::TailFate& tail = OfflineFates::of(&files)->tail();
+        QVERIFY(tail.fateOf(lost, 2) == telemetry::EntryFate::superseded && !tail.fateOf(lost, 3));
+        QVERIFY(tail.fateOf(lost - 1, 2) == telemetry::EntryFate::committed);
+        QCOMPARE(files.store()->range({"k5"})->versions.at(0).value, "v");
+        QVERIFY(files.info().revision == 32 && files.info().commitRevision == 32);
+    }
+
     void examinesOnlyWhileVisible() {
         writeThreeMembers();
         m_view->rootObject()->setVisible(false);
@@ -276,4 +293,5 @@ private Q_SLOTS:
 };
 
 RAFTARIUM_TEST_CLASS(TestPostMortemWorkspace)
+#include "gui/session/models/offline_fates.h"
 #include "test_post_mortem_workspace.moc"

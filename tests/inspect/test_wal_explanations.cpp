@@ -18,6 +18,8 @@
 
 #include <QTemporaryDir>
 
+#include <random>
+
 namespace raftarium::inspect {
 
 class TestWalExplanations : public QObject {
@@ -170,6 +172,57 @@ private slots:
         QVERIFY(effect.at(1)->key == "absent" && !effect.at(1)->before);
     }
 
+    // The store is the judge: a transaction with only one of the comparisons succeeds if that one is true.
+    void eachComparisonIsMarkedAsTheStoreEvaluatesIt() {
+        using etcdserverpb::Compare;
+        fixture::FakeLog log(1);
+        for (const char* key : {"a", "b", "a", "c"}) log.put(key, key);
+        std::mt19937 random(1);
+        etcdserverpb::TxnRequest all;
+        for (int i = 0; i < 200; ++i) {
+            etcdserverpb::TxnRequest single;
+            Compare& compare = *single.add_compare();
+            compare.set_key(std::string(1, "abcd"[random() % 4]));
+            if (random() % 3 == 0) compare.set_range_end(std::string(1, "ce"[random() % 3]));
+            compare.set_result(static_cast<Compare::CompareResult>(random() % 4));
+            compare.set_target(static_cast<Compare::CompareTarget>(random() % 5));
+            const auto number = static_cast<std::int64_t>(random() % 5);
+            if (compare.target() == Compare::VERSION) compare.set_version(number);
+            if (compare.target() == Compare::CREATE) compare.set_create_revision(number);
+            if (compare.target() == Compare::MOD) compare.set_mod_revision(number);
+            if (compare.target() == Compare::VALUE) compare.set_value("b");
+            if (compare.target() == Compare::LEASE) compare.set_lease(number);
+            log.request(wire::RequestField::txn, single);
+            *all.add_compare() = compare;
+        }
+        const QTemporaryDir folder;
+        fixture::FakeMember{.log = log, .commit = log.entries.size()}.writeWal(folder.path().toStdString() + '/');
+        const std::shared_ptr<const OfflineStore> store = OfflineStore::loadWal(folder.path().toStdString()).value();
+        const SharedHistory history = readHistory(store, {}).value();
+        raft::Index index = log.entries.size() - 200;
+        for (const Compare& compare : all.compare())
+            QVERIFY2(evaluateComparison(*history, compare.SerializeAsString(), 5).holds ==
+                         (store->outcome(++index).value().branch == TxnBranch::success),
+                     compare.DebugString().c_str());
+    }
+
+    void aWalWithoutMetadataIsSound() {
+        storage::WalEncoder start, rest;
+        start.addCrc();
+        rest.addSnapshotMark({});
+        rest.addEntry({2, 1, raft::EntryType::normal, {}});
+        const std::string metadata("\4\0\0\0\0\0\0\x84\x08\1\x10\0\0\0\0\0", 16);
+        const QTemporaryDir folder;
+        fixture::writeWholeFile(folder.path().toStdString() + '/' + storage::walSegmentName({0, 0}),
+                                start.buffer() + metadata + rest.buffer());
+        const MemberLog log = MemberLog::read(folder.path().toStdString(), 0, {}).value();
+        QVERIFY(!log.damage && !log.tornTail && log.lastIndex == 1);
+        QCOMPARE(dumpWal(folder.path().toStdString(), {.json = true, .summary = true, .masksSecrets = true},
+                         [](std::string_view) { return base::Status(); })
+                     .value(),
+                 0U);
+    }
+
     // As in Figure 8 of the Raft paper, an entry that one node has overwritten can still commit.
     void anOverwrittenEntryCanComeBack() {
         using telemetry::EntryFate;
@@ -204,6 +257,7 @@ private slots:
         QVERIFY(overview.evidenceOf(marks[1]).isCommitted && overview.evidenceOf(marks[6]).isCommitted);
         QCOMPARE(recordFate(overview.evidenceOf(marks[2])), RecordFate::open);
         QVERIFY(overview.termAt(2) == 2 && overview.termAt(3) == 0 && overview.isInSnapshot(3));
+        QVERIFY(overview.skippedEntries() == (std::vector<std::pair<std::uint64_t, std::uint64_t>>{{4, 9}}));
         QVERIFY(overview.termAt(10) == 3 && !overview.isInSnapshot(11));
     }
 };
@@ -212,4 +266,6 @@ private slots:
 
 using raftarium::inspect::TestWalExplanations;
 RAFTARIUM_TEST_CLASS(TestWalExplanations)
+#include "cluster/inspect/listing/wal_dump.h"
+#include "cluster/inspect/wal/member_log.h"
 #include "test_wal_explanations.moc"

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
 #include "cluster/inspect/history/comparison_result.h"
 
 #include "cluster/inspect/wal/wal_request.h"

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#pragma once
+// SPDX-FileCopyrightText: The Raftarium authors
 
 // evaluateComparison() repeats one comparison of a transaction on a store's history.
+#pragma once
 
 #include "cluster/inspect/history/store_history.h"
 #include "cluster/mvcc/txn/operations.h"

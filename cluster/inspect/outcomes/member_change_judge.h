@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#pragma once
+// SPDX-FileCopyrightText: The Raftarium authors
 
 // MemberChangeJudge works out whether etcd rejected a membership change. Like any request, such a change is logged
 // first, and checked only when it is applied.
+#pragma once
 
 #include "cluster/inspect/offline_values.h"
 #include "cluster/inspect/postmortem/membership_history.h"

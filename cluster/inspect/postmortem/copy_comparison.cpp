@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
 // This file compares the store that each option yields with every copy of the data that the user gave. The logs cannot
 // prove that nothing is lost, because a restore or a copied file brings in data that no log has.
 #include "cluster/inspect/outcomes/replayed_store.h"

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
 #include "cluster/inspect/postmortem/version_digest.h"
 
 #include "cluster/mvcc/index/key_index.h"

@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#pragma once
+// SPDX-FileCopyrightText: The Raftarium authors
 
 // A VersionDigest lists the versions in a store with a hash instead of each value, so that several stores fit in memory
 // together. compareVersions() finds what one store lacks of another, without assuming that they share a log.
+#pragma once
 
 #include "cluster/inspect/database/row_comparison.h"
 

@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
 #include "cluster/inspect/wal/tail_fate.h"
 
 #include "cluster/inspect/database/member_database.h"

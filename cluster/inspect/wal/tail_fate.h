@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#pragma once
+// SPDX-FileCopyrightText: The Raftarium authors
 
 // A TailFate says what other members' files show about the entries beyond one member's recorded commit index.
+#pragma once
 
 #include "cluster/inspect/load_progress.h"
 #include "cluster/inspect/offline_values.h"

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#pragma once
+// SPDX-FileCopyrightText: The Raftarium authors
 
 // These functions evaluate one comparison of a transaction.
+#pragma once
 
 #include "cluster/mvcc/txn/operations.h"
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
-#pragma once
+// SPDX-FileCopyrightText: The Raftarium authors
 
 // Each session has one HashRequest, which connects the header's button to the monitor of the open cluster.
+#pragma once
 
 #include "cluster/control/feed/store_monitor.h"
 

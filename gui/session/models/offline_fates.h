@@ -1,8 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
-#pragma once
+// SPDX-FileCopyrightText: The Raftarium authors
 
 // OfflineFates holds what the other open directories show about the log of the selected one. Each OfflineSource has
 // one.
+#pragma once
 
 #include "cluster/inspect/wal/tail_fate.h"
 

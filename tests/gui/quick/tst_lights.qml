@@ -55,7 +55,8 @@ Item {
             tryVerify(() => !lights().failing)
         }
         function test_dataThatWasNotComparedIsNotSafe() {
-            const sentence = "The hashes were not compared: that takes the root role. A wrong value could go unnoticed."
+            const sentence = "The values were not compared, because hashing needs the root role. "
+                + "A wrong value could go unnoticed."
             tryVerify(() => lights().safe)
             bench.setHashingDenied(true)
             tryVerify(() => !lights().safe)

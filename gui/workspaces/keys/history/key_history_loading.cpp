@@ -1,4 +1,6 @@
 // SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
 // This file holds the part of KeyHistory that reads the newest versions, or those around the revision to show.
 #include "cluster/client/changes.h"
 #include "cluster/client/denial.h"
