@@ -161,7 +161,7 @@ void LessonPlayer::poll() {
     if (!m_runner || !m_runner->connected()) return;
     if (m_playback.suspended) return pollSuspended();
     const bool paused = m_session.time()->clusterPaused();
-    m_runner->setClusterPaused(paused, m_session.time()->clock()->timerNow());
+    m_runner->setClusterPaused(paused, *m_session.time()->clock());
     m_runner->run().setStopsAtAnnouncements(m_stopsAtAnnouncements && !m_catalog.fewerStops());
     m_runner->update(m_session.history().live(), {m_clock(), m_session.clusterNow()},
                      m_playback.beside ? &m_playback.beside->history().live() : nullptr);

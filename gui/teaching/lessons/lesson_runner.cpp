@@ -91,9 +91,12 @@ void LessonRunner::update(const observe::ClusterState& state, lesson::RunTime no
     perform(std::move(*command), [this](const lesson::CommandResult& outcome) { m_run.finishCommand(outcome); });
 }
 
-void LessonRunner::setClusterPaused(bool paused, observe::TimeNs timerNs) {
+void LessonRunner::setClusterPaused(bool paused, const clock::ClusterClock& clock) {
+    // The clock runs on for a moment after a pause is requested, which is not a step.
+    const bool hasStopped = paused && (m_pausedAtNs || clock.isPaused());
+    const observe::TimeNs timerNs = clock.timerNow();
     const bool stepped = m_pausedAtNs && *m_pausedAtNs != timerNs;
-    m_pausedAtNs = paused ? std::optional(timerNs) : std::nullopt;
+    m_pausedAtNs = hasStopped ? std::optional(timerNs) : std::nullopt;
     // A student may complete a task during a pause, and its caption may need a command to read its targets.
     m_mayStartCommand = !paused || stepped || m_stoppedClock || m_run.phase() != lesson::Run::Phase::executing;
 }

@@ -36,7 +36,7 @@ public:
     // Shows the current state to the run (see Run::update), and starts the next command if one is due.
     void update(const observe::ClusterState& state, lesson::RunTime now, const observe::ClusterState* beside);
     // No command starts while the cluster is paused, unless the lesson has paused it or the user steps it.
-    void setClusterPaused(bool paused, observe::TimeNs timerNs);
+    void setClusterPaused(bool paused, const clock::ClusterClock& clock);
     bool busy() const { return m_commandsRunning > 0; }
     // While resuming, does what the student did at the current step.
     void replayStep();
