@@ -125,7 +125,7 @@ class Tab(Browser):
 
     def wait_until_filled(self) -> None:
         """Waits until the display has one pixel for each device pixel, and the stage's layout reaches its far corner."""
-        self.wait_for(f"{CANVAS}.width === innerWidth * devicePixelRatio && {CANVAS}.height === innerHeight * devicePixelRatio")
+        self.wait_for(f"{CANVAS}?.width === innerWidth * devicePixelRatio && {CANVAS}.height === innerHeight * devicePixelRatio")
         width, height = self.run("[innerWidth, innerHeight]")
 
         def timeline_is_in_corner() -> bool:

@@ -307,7 +307,7 @@ bool Http1Session::takeHeader() {
         request.headers.emplace_back(std::move(name), toView(field.value()));
     }
     m_arriving->http11 = message.version() == 11;
-    m_arriving->keepAlive = parser.keep_alive();
+    m_arriving->keepAlive = parser.is_header_done() && parser.keep_alive();
 
     const std::string_view expect = request.header("expect");
     const bool absolute =

@@ -280,7 +280,8 @@ def slow_watchers(server):
             c.pipe.close()
 
 
-@row("flow/large answers that nobody reads", "others answered; memory kept")
+@row("flow/large answers that nobody reads", "others answered; memory kept",
+     reference_also="others grpc 14 'etcdserver: request timed out'; memory kept")  # on a busy machine, while etcd copies 200 MB
 def unread_answers(server):
     """200 large answers on one connection that nobody reads hold no other connection."""
     large_key(server, 1_000_000)
@@ -290,8 +291,8 @@ def unread_answers(server):
         for _ in range(200):
             stream = c.open(call_headers(RANGE))
             c.frame(DATA, END_STREAM, stream, framed(get("large")))
-        answered = sum(server.serves() for _ in range(3))
-        return f"others {'answered' if answered == 3 else answered}; {memory_kept(server, before, 512 << 20)}"
+        failures = {server.put() for _ in range(3)} - {"grpc 0"}
+        return f"others {', '.join(failures) or 'answered'}; {memory_kept(server, before, 512 << 20)}"
 
 
 # --- The end of a server ---

@@ -100,11 +100,14 @@ class Server:
         return Connection(self.address, **options)
 
     def serves(self, within=None):
-        """A put on a connection of its own succeeds."""
+        return self.put(within) == "grpc 0"
+
+    def put(self, within=None):
+        """Returns the result of a put on a connection of its own."""
         with self.connect() as connection:
             stream = connection.open(call_headers(PUT))
             connection.data(stream, framed(put("alive")), end=True)
-            return str(connection.wait_answer(stream, within)) == "grpc 0"
+            return str(connection.wait_answer(stream, within))
 
     def memory_bytes(self):
         """Resident memory, or None if the process is not ours or runs under a sanitizer, which keeps freed memory."""
