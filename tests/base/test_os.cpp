@@ -4,6 +4,7 @@
 // These tests cover cluster/os.
 #include "cluster/os/atomic_write.h"
 #include "cluster/os/process_stat.h"
+#include "cluster/os/rename_all.h"
 #include "tests/runner/test_class.h"
 
 #include <QTemporaryDir>
@@ -136,5 +137,4 @@ private slots:
 
 using raftarium::os::TestOs;
 RAFTARIUM_TEST_CLASS(TestOs)
-#include "cluster/os/rename_all.h"
 #include "test_os.moc"

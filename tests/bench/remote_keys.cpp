@@ -105,7 +105,7 @@ bool measureWindow(const QStringList& source, const Versions& versions) {
     };
     const auto pin = [&](int) { history.source()->setPinnedRevision(versions[next++].first); };
     const auto follow = [&](int) {
-        history.source()->session()->selection()->selectRevision(versions[next++].first, 0);
+        history.source()->session()->selection()->selectRevision(static_cast<qint64>(versions[next++].first), 0);
     };
     bool measured = measureSelections("As of:", kSelections, kLimitMs, pin, isShown);
     history.source()->setPinnedRevision(0);

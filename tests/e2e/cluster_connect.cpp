@@ -7,8 +7,10 @@
 #include "cluster/client/member_probe.h"
 #include "cluster/client/users_client.h"
 #include "cluster/control/connect/connect.h"
+#include "cluster/control/feed/store_monitor.h"
 #include "cluster/control/join/join.h"
 #include "cluster/control/spec/tls_files.h"
+#include "cluster/observe/store_comparison.h"
 #include "tests/e2e/cluster_fixture.h"
 #include "tests/e2e/connect_fixture.h"
 #include "tests/e2e/mixed_cluster.h"
@@ -487,6 +489,4 @@ private slots:
 };
 
 RAFTARIUM_TEST_CLASS(ClusterConnect)
-#include "cluster/control/feed/store_monitor.h"
-#include "cluster/observe/store_comparison.h"
 #include "cluster_connect.moc"

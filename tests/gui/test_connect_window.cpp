@@ -182,7 +182,7 @@ private slots:
             QTRY_COMPARE_WITH_TIMEOUT(history()->b(), newest, kWithinMs);
             for (const auto& each : expected) {
                 if (each.second == 0) continue;
-                session()->selection()->selectRevision(static_cast<double>(each.second), 0);
+                session()->selection()->selectRevision(each.second, 0);
                 QTRY_COMPARE_WITH_TIMEOUT(history()->b(), static_cast<double>(each.second), kWithinMs);
             }
             cleanup();

@@ -4,6 +4,8 @@
 // These tests drive the post-mortem workspace on data directories that are written for the purpose.
 #include "cluster/client/etcd_client.h"
 #include "cluster/control/controller.h"
+#include "cluster/inspect/wal/tail_fate.h"
+#include "gui/session/models/offline_fates.h"
 #include "gui/workspaces/postmortem/logs/log_layout.h"
 #include "gui/workspaces/postmortem/post_mortem.h"
 #include "tests/gui/shown_item.h"
@@ -293,5 +295,4 @@ private Q_SLOTS:
 };
 
 RAFTARIUM_TEST_CLASS(TestPostMortemWorkspace)
-#include "gui/session/models/offline_fates.h"
 #include "test_post_mortem_workspace.moc"

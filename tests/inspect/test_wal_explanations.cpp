@@ -3,9 +3,11 @@
 
 // These tests cover what is said about a WAL's fields and entries. test_ctl_history lets real etcd judge the effects.
 #include "cluster/base/protobuf_fields.h"
+#include "cluster/inspect/listing/wal_dump.h"
 #include "cluster/inspect/listing/wal_field_help.h"
 #include "cluster/inspect/listing/wal_filter.h"
 #include "cluster/inspect/listing/wal_tree.h"
+#include "cluster/inspect/wal/member_log.h"
 #include "cluster/inspect/wal/wal_files.h"
 #include "cluster/inspect/wal/wal_overview.h"
 #include "proto/etcd/etcdserver.pb.h"
@@ -266,6 +268,4 @@ private slots:
 
 using raftarium::inspect::TestWalExplanations;
 RAFTARIUM_TEST_CLASS(TestWalExplanations)
-#include "cluster/inspect/listing/wal_dump.h"
-#include "cluster/inspect/wal/member_log.h"
 #include "test_wal_explanations.moc"

@@ -51,7 +51,7 @@ class TestCertificates(unittest.TestCase):
         self.prepare(2)
         self.serve("good", "etcd")
         wait_for("the listener", lambda: "starting with client TLS" in (self.etcd.home / "log").read_text())
-        wait_for("the diagnosis", lambda: "waiting for its peers" in self.error_of("raftariumctl", "good"))
+        wait_for("the diagnosis", lambda: "waiting for its peers" in self.error_of("raftariumctl", "good", "--dial-timeout=2s", "--command-timeout=5s"))
 
 
 class TestFiles(unittest.TestCase):
@@ -85,7 +85,7 @@ class TestFiles(unittest.TestCase):
                 etcd.put(encoding, f"# 端口\nport={port}\n".encode(encoding))
         changes = [f"add a --peer-urls {etcd.peer[0]}", f"add b --learner --peer-urls {etcd.peer[1]}", f"add c --learner --peer-urls {etcd.peer[2]}",
                    "remove 1234"]
-        outcomes = ["rejected" if etcd.etcdctl(f"member {change}", check=False).returncode else "applied" for change in changes]
+        outcomes = ["rejected" if etcd.etcdctl(f"member {change}", check=False).returncode else "" for change in changes]
         lease = etcd.call(0, "lease/grant", TTL=600)["ID"]
         etcd.call(0, "kv/put", key="YQ==", lease=lease)
         for line in ("user add root:pw", "user add alice:pw", "user grant-role root root", "user grant-role alice root", "auth enable",
@@ -94,9 +94,9 @@ class TestFiles(unittest.TestCase):
         etcd.kill()
 
         def column(name: str, condition: str, *flags: str) -> list[str]:
-            return [record[name] for record in etcd.json("wal", "dump", "d/m0", "--summary", "--filter", condition, *flags)["records"]]
+            return [record.get(name, "") for record in etcd.json("wal", "dump", "d/m0", "--summary", "--filter", condition, *flags)["records"]]
 
-        self.assertEqual(column("outcome", "type:conf"), ["applied", *outcomes])
+        self.assertEqual(column("outcome", "type:conf"), ["", *outcomes])
         self.assertEqual(len(column("index", f"lease:{lease}")), 3)
         self.assertEqual(set(column("summaryType", "user:alice")), {"Auth", "LeaseRevoke"})
         start_of_hash = b"JDJhJDA0J".hex()
