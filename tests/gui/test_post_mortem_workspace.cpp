@@ -4,7 +4,7 @@
 // These tests drive the post-mortem workspace on data directories that are written for the purpose.
 #include "cluster/client/etcd_client.h"
 #include "cluster/control/controller.h"
-#include "cluster/inspect/wal/tail_fate.h"
+#include "cluster/inspect/outcomes/tail_fate.h"
 #include "gui/session/models/offline_fates.h"
 #include "gui/workspaces/postmortem/logs/log_layout.h"
 #include "gui/workspaces/postmortem/post_mortem.h"

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "cluster/evidence/core/event_output.h"
-#include "cluster/inspect/postmortem/membership_history.h"
+#include "cluster/inspect/outcomes/membership_history.h"
 #include "cluster/raft/tracker/quorum.h"
 
 #include <deque>

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "cluster/inspect/offline_values.h"
-#include "cluster/inspect/postmortem/membership_history.h"
+#include "cluster/inspect/outcomes/membership_history.h"
 
 namespace raftarium::inspect {
 

@@ -8,7 +8,7 @@
 #include "cluster/inspect/outcomes/backup_fit.h"
 #include "cluster/inspect/outcomes/offline_store_state.h"
 #include "cluster/inspect/outcomes/rejection_tracker.h"
-#include "cluster/inspect/wal/tail_fate.h"
+#include "cluster/inspect/outcomes/tail_fate.h"
 
 #include <algorithm>
 #include <set>

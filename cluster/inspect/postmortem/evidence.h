@@ -6,7 +6,7 @@
 
 #include "cluster/inspect/database/database_file.h"
 #include "cluster/inspect/database/member_files.h"
-#include "cluster/inspect/postmortem/membership_history.h"
+#include "cluster/inspect/outcomes/membership_history.h"
 #include "cluster/inspect/postmortem/report.h"
 
 #include <algorithm>

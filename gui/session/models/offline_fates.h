@@ -5,7 +5,7 @@
 // one.
 #pragma once
 
-#include "cluster/inspect/wal/tail_fate.h"
+#include "cluster/inspect/outcomes/tail_fate.h"
 
 #include <QObject>
 

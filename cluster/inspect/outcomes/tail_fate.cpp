@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/inspect/wal/tail_fate.h"
+#include "cluster/inspect/outcomes/tail_fate.h"
 
 #include "cluster/inspect/database/member_database.h"
 #include "cluster/inspect/wal/log_chain.h"

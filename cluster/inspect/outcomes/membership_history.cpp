@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/inspect/postmortem/membership_history.h"
+#include "cluster/inspect/outcomes/membership_history.h"
 
 #include "cluster/base/numbers.h"
 #include "cluster/inspect/database/database_file.h"
