@@ -74,8 +74,11 @@ public:
         out.m_root = condition();
         if (m_problem.empty() && !m_word.empty()) fail("\"" + m_word + "\" is not expected here");
         if (!m_problem.empty())
-            return base::Error{base::Errc::invalidArgument,
-                               "in \"" + base::byteTextEnds(out.m_text, kQuotedBytesMax) + "\": " + m_problem};
+            return base::Error{base::Errc::invalidArgument, "in \"" +
+                                                                (out.m_text.size() > kQuotedBytesMax
+                                                                     ? base::byteTextEnds(out.m_text, kQuotedBytesMax)
+                                                                     : out.m_text) +
+                                                                "\": " + m_problem};
         return out;
     }
 

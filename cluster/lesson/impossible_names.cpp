@@ -49,7 +49,8 @@ std::vector<std::string> Expression::impossibleNames(int nodes) const {
         const std::string name = textOf(literal.value);
         const impossible_names::Words possible = impossible_names::possibleWords(fact.word, position, nodes);
         if (name.empty() || possible.empty() || std::ranges::count(possible, name) > 0) return;
-        problems.push_back(fact.word + (position == impossible_names::kResult ? " is never '" : " does not know '") +
+        problems.push_back(fact.word +
+                           (position == impossible_names::kResult ? "() is never '" : "() never matches '") +
                            base::byteTextEnds(name, kMaxNameBytes) + "'; use one of " + absl::StrJoin(possible, ", "));
     };
     std::vector<const Part*> parts{&m_root};

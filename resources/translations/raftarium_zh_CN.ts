@@ -13803,8 +13803,8 @@
         <translation>重复的目录</translation>
     </message>
     <message>
-        <source>{0} and {1} both contain the data of {2}, so {1} was ignored.</source>
-        <translation>{0} 和 {1} 都包含 {2} 的数据，因此忽略了 {1}。</translation>
+        <source>The folders {0} and {1} contain the same member, {2}, so the folder {1} was ignored.</source>
+        <translation>文件夹 {0} 和 {1} 属于同一个成员 {2}，因此忽略了文件夹 {1}。</translation>
     </message>
     <message>
         <source>Removed from the cluster</source>
@@ -14219,8 +14219,8 @@
         <translation>恢复数据库文件</translation>
     </message>
     <message>
-        <source>No member has a sound database.</source>
-        <translation>没有成员拥有完好的数据库。</translation>
+        <source>Each database is missing, damaged or contradicted by other files.</source>
+        <translation>每个数据库都已缺失、损坏，或与其他文件矛盾。</translation>
     </message>
     <message>
         <source>Only {0} can be restarted safely, which is not enough to elect a leader.</source>
@@ -14535,23 +14535,23 @@
         <translation>它的数据库缺失或为空，因此会重放整个 WAL，并且不经核对就用重放结果对外提供服务。重放得到的数据可能与丢失的数据库不同，例如在升级或使用 --force-new-cluster 之后。</translation>
     </message>
     <message>
-        <source>The result lacks committed versions that are in {0}. Their keys: {1}</source>
+        <source>The recovered store lacks committed versions that are in {0}. Their keys: {1}</source>
         <translation>恢复结果缺少 {0} 中已提交的版本。涉及的键：{1}</translation>
     </message>
     <message>
-        <source>The result differs from {0} at the same revision, and the files cannot prove which is right. The keys: {1}</source>
+        <source>The recovered store differs from {0} at the same revision, and the files cannot prove which is right. The keys: {1}</source>
         <translation>恢复结果与 {0} 在同一修订版本上不一致，文件无法证明哪一方正确。涉及的键：{1}</translation>
     </message>
     <message>
-        <source>The result cannot be fully compared with {0}, because the history of these keys was compacted: {1}</source>
+        <source>The recovered store cannot be fully compared with {0}, because the history of these keys was compacted: {1}</source>
         <translation>这些键的历史已被压缩，所以无法把恢复结果与 {0} 完整比较：{1}</translation>
     </message>
     <message>
-        <source>The result has some values of {0} at other revisions, so their histories differ.</source>
+        <source>The recovered store has some values of {0} at other revisions, so their histories differ.</source>
         <translation>{0} 的部分值在恢复结果中位于其他修订版本，说明两者的历史不同。</translation>
     </message>
     <message>
-        <source>The result cannot be fully compared with {0}, because a file cannot be read or replayed.</source>
+        <source>The recovered store cannot be fully compared with {0}, because a file cannot be read or replayed.</source>
         <translation>有文件无法读取或重放，所以无法把恢复结果与 {0} 完整比较。</translation>
     </message>
     <message>
@@ -14563,12 +14563,20 @@
         <translation>不要用旧文件启动 {0}，但要保留这些文件的副本。然后运行“etcdctl member remove {1}”，再用空的数据目录把它加回来。</translation>
     </message>
     <message>
-        <source>The members have different data, and a majority does not show which is right. “{0}” keeps every value that was found. Check the keys that differ before you choose it.</source>
-        <translation>各成员的数据不一致，而多数派不能说明哪一方正确。“{0}”保留了找到的所有值。选择它之前，请先核对不一致的键。</translation>
+        <source>The members have different data, and a majority does not show which is right. “{0}” loses no known writes. Compare the notes of the options before you choose.</source>
+        <translation>各成员的数据不一致，而多数派不能说明哪一方正确。“{0}”不丢失任何已知的写入。选择之前，请先比较各方案的说明。</translation>
     </message>
     <message>
         <source>The members have different data, and no option keeps all of it. Check what each option lacks, and keep all the directories.</source>
         <translation>各成员的数据不一致，没有一个方案能保留全部数据。请核对每个方案缺少什么，并保留所有目录。</translation>
+    </message>
+    <message>
+        <source>The recovered store lacks changes to users or roles that are in {0}.</source>
+        <translation>恢复结果缺少 {0} 中对用户或角色的修改。</translation>
+    </message>
+    <message>
+        <source>Its WAL names no member, so etcd did not write it.</source>
+        <translation>它的 WAL 没有记录成员，所以不是 etcd 写的。</translation>
     </message>
 </context>
 <context>
@@ -19097,7 +19105,7 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
     <message>
         <source>The values were not compared, because {0}</source>
-        <translation>未比较值，因为{0}</translation>
+        <translation>未比较值：{0}</translation>
     </message>
 </context>
 <context>

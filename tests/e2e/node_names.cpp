@@ -76,6 +76,7 @@ private slots:
 
     // As etcd: node1 is 127.0.0.1.
     void anAddressForAName() {
+        RAFTARIUM_SKIP_WITHOUT(etcdIsInstalled(), "needs etcd and etcdctl");
         const std::vector<Ports> ports = findPorts(1);
         const QString peer = QStringLiteral("http://node1:%1").arg(ports[0].peer);
         NodeCluster cluster(Engine::raftarium, ports, {QStringLiteral("--initial-cluster"), "n1=" + peer});

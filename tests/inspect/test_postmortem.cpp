@@ -264,7 +264,7 @@ private Q_SLOTS:
         report = examine();
         QVERIFY(warns(report, WarningKind::differentClusters, "other") &&
                 warns(report, WarningKind::duplicateMember, "d2-copy was ignored"));
-        QCOMPARE(optionsOf(report).at(0), "quorum m2 m1 20 r17 nothing");
+        QCOMPARE(optionsOf(report).at(0), "quorum m2 m1 20 r17 at least 15 writes");  // which only "other" has
         QCOMPARE(report.options[1].steps.at(0).commands.at(0), "cp -a d2 d2-copy-2");
     }
 

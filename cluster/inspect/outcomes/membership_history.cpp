@@ -3,6 +3,7 @@
 
 #include "cluster/inspect/outcomes/membership_history.h"
 
+#include "cluster/base/coding.h"
 #include "cluster/base/numbers.h"
 #include "cluster/inspect/database/database_file.h"
 #include "cluster/raft/conf/conf_change_codec.h"

@@ -145,8 +145,9 @@ base::Status OfflineStore::State::planReplay(const ProgressCallback& progress) {
         if (!options.peers.empty() && !options.repair && !planned.spans.empty()) {
             const MemberLog& last = *planned.spans.back().log;
             TailFate fate(last, last.state.commit);
-            for (const MemberLog& log : logs) fate.compare(last, log, log.state.commit);
-            if (fate.committedUpTo < planned.lastIndex) info.commit = fate.committedUpTo;
+            for (const MemberLog& log : logs) fate.compare(last, log, readKnownCommit(log));
+            if (fate.committedUpTo < planned.lastIndex || fate.committedUpTo > info.commit)
+                info.commit = fate.committedUpTo;
         }
         info.clusterId = own.metadata.clusterId;
         info.memberId = own.metadata.nodeId;

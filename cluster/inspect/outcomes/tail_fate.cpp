@@ -6,6 +6,8 @@
 #include "cluster/inspect/database/member_database.h"
 #include "cluster/inspect/wal/log_chain.h"
 
+#include <filesystem>
+
 namespace raftarium::inspect {
 namespace tail_fate {
 
@@ -14,21 +16,35 @@ struct Log {
     raft::Index commit = 0;
 };
 
+// A member applies only committed entries, and its WAL may not have recorded their commit yet.
+raft::Index knownCommit(const MemberLog& log, DatabaseFile* database) {
+    if (database == nullptr) return log.state.commit;
+    const raft::Index applied = database->consistentIndex();
+    const raft::Term term = database->consistentTerm();
+    const bool fits = log.termAt(applied) != 0 && (term == 0 || term == log.termAt(applied));
+    return std::max(log.state.commit, fits ? applied : 0);
+}
+
 std::optional<Log> readLog(const std::string& path, std::optional<raft::Index> from, const ProgressCallback& progress) {
     const auto files = findMemberFiles(path);
     if (!files || files->walDirectory.empty()) return std::nullopt;
     const auto database = openMemberDatabase(*files);
     const raft::Index applied = database ? (*database)->consistentIndex() : 0;
-    const raft::Term term = database ? (*database)->consistentTerm() : 0;
     auto log = MemberLog::read(files->walDirectory, from.value_or(applied), progress);
     if (!log) return std::nullopt;
-    // A member applies only committed entries, and its WAL may not have recorded their commit yet.
-    const bool fits = log->termAt(applied) != 0 && (term == 0 || term == log->termAt(applied));
-    const raft::Index commit = std::max(log->state.commit, fits ? applied : 0);
+    const raft::Index commit = knownCommit(*log, database ? &**database : nullptr);
     return Log{std::move(*log), commit};
 }
 
 }  // namespace tail_fate
+
+std::uint64_t readKnownCommit(const MemberLog& log) {
+    if (log.segments.empty()) return log.state.commit;
+    const auto files = findMemberFiles(std::filesystem::path(log.segments.front().path).parent_path());
+    if (!files || files->inUse) return log.state.commit;
+    const auto database = openMemberDatabase(*files);
+    return tail_fate::knownCommit(log, database ? &**database : nullptr);
+}
 
 TailFate::TailFate(const MemberLog& own, std::uint64_t ownCommit)
     : committedUpTo(ownCommit), lastIndex(own.lastIndex), termStarts(own.termStarts) {}

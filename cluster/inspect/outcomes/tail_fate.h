@@ -14,6 +14,9 @@ namespace raftarium::inspect {
 
 struct MemberLog;
 
+// Returns the log's recorded commit index, or the last entry that the database beside it applied, if that is later.
+std::uint64_t readKnownCommit(const MemberLog& log);
+
 struct TailFate {
     TailFate() = default;
     TailFate(const MemberLog& own, std::uint64_t ownCommit);

@@ -35,25 +35,27 @@ struct Copy {
 
 // Losses holds what one option lacks.
 struct Losses {
-    std::uint64_t writes = 0;  // that the copy with the most has
-    std::uint64_t writesOfMembers = 0;
+    std::uint64_t writes = 0;           // that the copy with the most has
+    std::uint64_t writesOfMembers = 0;  // including probable ones, which only order the options
     bool isAltered = false, isProven = true;
     std::set<MemberPosition> outsideLog;  // these members have more than the discarded entries explain
     std::map<std::pair<std::size_t, std::string>, std::set<std::string>> notes;  // the copies, by kind and keys
 };
 
 constexpr std::array kNotes{
-    RAFTARIUM_TEXT("PostMortem", "The result lacks committed versions that are in {0}. Their keys: {1}"),
-    RAFTARIUM_TEXT(
-        "PostMortem",
-        "The result differs from {0} at the same revision, and the files cannot prove which is right. The keys: {1}"),
-    RAFTARIUM_TEXT(
-        "PostMortem",
-        "The result cannot be fully compared with {0}, because the history of these keys was compacted: {1}"),
-    RAFTARIUM_TEXT("PostMortem", "The result has some values of {0} at other revisions, so their histories differ."),
+    RAFTARIUM_TEXT("PostMortem", "The recovered store lacks committed versions that are in {0}. Their keys: {1}"),
     RAFTARIUM_TEXT("PostMortem",
-                   "The result cannot be fully compared with {0}, because a file cannot be read or replayed.")};
-enum Note : std::uint8_t { missing, altered, unverified, renumbered, unreadable };
+                   "The recovered store differs from {0} at the same revision, and the files cannot prove which is "
+                   "right. The keys: {1}"),
+    RAFTARIUM_TEXT(
+        "PostMortem",
+        "The recovered store cannot be fully compared with {0}, because the history of these keys was compacted: {1}"),
+    RAFTARIUM_TEXT("PostMortem",
+                   "The recovered store has some values of {0} at other revisions, so their histories differ."),
+    RAFTARIUM_TEXT("PostMortem",
+                   "The recovered store cannot be fully compared with {0}, because a file cannot be read or replayed."),
+    RAFTARIUM_TEXT("PostMortem", "The recovered store lacks changes to users or roles that are in {0}.")};
+enum Note : std::uint8_t { missing, altered, unverified, renumbered, unreadable, missingAuth };
 
 class Comparison {
 public:
@@ -151,6 +153,9 @@ private:
     bool areKnownToAgree(const Store& store, const Copy& copy) const {
         const DatabaseEvidence *own = store.database, *other = copy.store.database;
         if (m_exam.isSplit() || store.options.repair || (other == nullptr && !copy.member)) return false;
+        if (own != nullptr && other != nullptr && own->index >= other->index &&
+            AuthDigest::of(*own->file).lacksChangesOf(AuthDigest::of(*other->file)))
+            return false;
         if (own == other || (store.comesFromLog() && copy.store.comesFromLog())) return true;
         return own != nullptr && other != nullptr && own->index == other->index && own->revision == other->revision &&
                own->againstMembers == CheckResult::passed && other->againstMembers == CheckResult::passed;
@@ -175,10 +180,15 @@ private:
         if (!found.unverified.keys.empty() && !isDamage) note(unverified, found.unverified.keys);
         if (found.isRenumbered && found.missing.keys.empty() && !isDamage) note(renumbered);
         if (!other->hasAllRows && !store.comesFromLog()) note(unreadable);
-        const std::uint64_t writes = found.missingRevisions.size();
+        const bool lacksAuth = own->auth.lacksChangesOf(other->auth);
+        if (lacksAuth) note(missingAuth);
+        std::uint64_t writes = found.missingRevisions.size() + (lacksAuth ? 1 : 0);
         losses.isAltered = losses.isAltered || (found.alteredVersions > 0 && !isDamage);
         losses.writes = std::max(losses.writes, writes);
         if (!copy.member) return;
+        // A member with more revisions has probably deleted the keys that cannot be compared.
+        if (!found.unverified.keys.empty() && !isDamage && other->revision > own->revision)
+            writes = std::max(writes, static_cast<std::uint64_t>(other->revision - own->revision));
         losses.writesOfMembers = std::max(losses.writesOfMembers, writes);
         if (!m_exam.isSplit() && option.kind != RecoveryKind::partial && other->hasAllRows &&
             writes > (option.doubtful ? option.lostCommittedWrites : option.lostWrites))
@@ -212,8 +222,8 @@ void addLosses(const Examination& exam, const Losses& losses, RecoveryOption& op
     option.lostWrites = std::max(option.lostWrites, losses.writes);
     option.lostCommittedWrites = std::max(option.lostCommittedWrites, losses.writes);
     // The discarded entries may be all that the copies show.
-    const bool onlyMissing =
-        std::ranges::all_of(losses.notes, [](const auto& each) { return each.first.first == missing; });
+    const bool onlyMissing = std::ranges::all_of(
+        losses.notes, [](const auto& each) { return each.first.first == missing || each.first.first == missingAuth; });
     if (!losesMore && !isDisputed && onlyMissing) return;
     option.lossUnknown = !losesMore && option.kind != RecoveryKind::partial &&
                          ((option.lossUnknown && !isDisputed) || (losses.isAltered && option.lostWrites == 0));

@@ -185,10 +185,12 @@ void applyMembership(Examination& exam) {
         member.report.learner = membership.members.contains(id) && membership.members.at(id).learner;
         if (id != 0 && !best.try_emplace({id, member.side}, position).second) {
             exclude(member, {RAFTARIUM_TEXT("PostMortem", "Duplicate directory"), {}});
-            exam.warn(WarningKind::duplicateMember,
-                      {RAFTARIUM_TEXT("PostMortem", "{0} and {1} both contain the data of {2}, so {1} was ignored."),
-                       {base::byteText(exam.members[best[{id, member.side}]].report.folder),
-                        base::byteText(member.report.folder), exam.nameOf(position)}});
+            exam.warn(
+                WarningKind::duplicateMember,
+                {RAFTARIUM_TEXT("PostMortem",
+                                "The folders {0} and {1} contain the same member, {2}, so the folder {1} was ignored."),
+                 {base::byteText(exam.members[best[{id, member.side}]].report.folder),
+                  base::byteText(member.report.folder), base::byteText(member.report.name)}});
         } else if (membership.removed.contains(id) && !exam.isSplit()) {
             diagnoseRemoval(member, exam.runsEtcd(member));
             if (hasCurrentData) exclude(member, {RAFTARIUM_TEXT("PostMortem", "Removed from the cluster"), {}});

@@ -108,7 +108,11 @@ std::uint64_t MemberReport::termAt(std::uint64_t index) const {
 }
 
 base::TextValue Examination::nameOf(MemberPosition position) const {
-    return base::byteText(members[position].report.name);
+    const MemberReport& own = members[position].report;
+    const auto isConfusable = [&own](const MemberEvidence& other) {
+        return &other.report != &own && other.report.folder == own.name;
+    };
+    return base::byteText(std::ranges::any_of(members, isConfusable) ? own.name + " (" + own.folder + ")" : own.name);
 }
 
 std::string Examination::nameOfId(std::uint64_t id) const {

@@ -115,9 +115,10 @@ RejectedOption rejection(const Examination& exam, RecoveryKind kind) {
         option.reason = {
             RAFTARIUM_TEXT("PostMortem", "One history would overwrite the other, or the members would crash."), {}};
     } else if (kind == RecoveryKind::databaseOnly) {
-        option = {kind,
-                  {RAFTARIUM_TEXT("PostMortem", "Restore a database file"), {}},
-                  {RAFTARIUM_TEXT("PostMortem", "No member has a sound database."), {}}};
+        option = {
+            kind,
+            {RAFTARIUM_TEXT("PostMortem", "Restore a database file"), {}},
+            {RAFTARIUM_TEXT("PostMortem", "Each database is missing, damaged or contradicted by other files."), {}}};
     } else if (!usable.empty()) {
         option.reason = {
             kind == RecoveryKind::quorum

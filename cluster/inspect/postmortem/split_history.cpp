@@ -76,7 +76,14 @@ base::Status findSplit(Examination& exam) {
         MemberEvidence& member = exam.members[position];
         while (member.side < heads.size() && forkBetween(exam, *heads[member.side], member) != 0) ++member.side;
         if (member.side == heads.size()) heads.push_back(&member);
-        exam.sides.resize(heads.size());
+    }
+    exam.sides.resize(heads.size());
+    for (const MemberPosition position : order) {
+        const MemberEvidence& member = exam.members[position];
+        // A member that stopped before the fork fits every history.
+        if (std::ranges::none_of(heads,
+                                 [&](const MemberEvidence* head) { return forkBetween(exam, *head, member) != 0; }))
+            continue;
         const auto hasName = [&](const MemberEvidence& other) { return other.report.name == member.report.name; };
         const bool ambiguous = std::ranges::count_if(exam.members, hasName) > 1;
         if (member.log.lastIndex != 0)

@@ -177,6 +177,10 @@ private:
                 {RAFTARIUM_TEXT("PostMortem", "Its WAL has a gap, so it discards the entries after index {0}."),
                  {m_log.lastIndex}},
                 "member/wal"};
+        if (!m_log.damage && m_log.metadata.nodeId == 0 && !m_log.segments.empty())
+            return Problem{willNotStart,
+                           {RAFTARIUM_TEXT("PostMortem", "Its WAL names no member, so etcd did not write it."), {}},
+                           "member/wal"};
         if (!m_log.damage) return std::nullopt;
         Problem problem{willNotStart, {RAFTARIUM_TEXT("PostMortem", "Its WAL is damaged."), {}}, "member/wal"};
         if (m_log.metadata.nodeId == 0 && minor < 7) problem.error = "cannot use none as id";

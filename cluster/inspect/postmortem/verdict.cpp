@@ -133,7 +133,7 @@ void chooseVerdict(Examination& exam) {
             first->lostWrites == 0 && !first->lossUnknown
                 ? RAFTARIUM_TEXT("PostMortem",
                                  "The members have different data, and a majority does not show which is right. “{0}” "
-                                 "keeps every value that was found. Check the keys that differ before you choose it.")
+                                 "loses no known writes. Compare the notes of the options before you choose.")
                 : RAFTARIUM_TEXT("PostMortem",
                                  "The members have different data, and no option keeps all of it. Check what each "
                                  "option lacks, and keep all the directories."),

@@ -3,6 +3,7 @@
 
 #include "cluster/inspect/postmortem/version_digest.h"
 
+#include "cluster/base/coding.h"
 #include "cluster/mvcc/index/key_index.h"
 
 #include <algorithm>
@@ -131,8 +132,27 @@ std::uint32_t KeyNumbers::numberOf(std::string_view key) {
     return number;
 }
 
+AuthDigest AuthDigest::of(mvcc::ReadView& store) {
+    AuthDigest digest;
+    for (const mvcc::Bucket bucket : {mvcc::Bucket::authUsers, mvcc::Bucket::authRoles})
+        store.scan(bucket, {}, {}, [&](std::string_view name, std::string_view) {
+            digest.names.emplace(bucket, name);
+            return true;
+        });
+    if (const auto row = store.get(mvcc::Bucket::auth, "authRevision"); row && row->size() == sizeof digest.revision)
+        digest.revision = base::readFixed64Be(row->data());
+    return digest;
+}
+
+bool AuthDigest::lacksChangesOf(const AuthDigest& copy) const {
+    // A new store's auth revision is 0 or 1, depending on the release.
+    return copy.revision > std::max<std::uint64_t>(revision, 1) ||
+           (copy.revision == revision && !std::ranges::includes(names, copy.names));
+}
+
 VersionDigest VersionDigest::of(mvcc::ReadView& store, std::int64_t compactRevision, KeyNumbers& keys) {
     VersionDigest digest;
+    digest.auth = AuthDigest::of(store);
     digest.revision = digest.compacted = compactRevision;
     store.scan(mvcc::Bucket::key, {}, {}, [&](std::string_view name, std::string_view record) {
         const auto row = mvcc::decodeRevision(name);

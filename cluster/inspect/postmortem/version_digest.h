@@ -25,6 +25,15 @@ private:
     absl::flat_hash_map<std::string_view, std::uint32_t, std::hash<std::string_view>, std::equal_to<>> m_numbers;
 };
 
+// etcd 3.4 hashes a password on each member, so users and roles are compared by their names and the auth revision.
+struct AuthDigest {
+    static AuthDigest of(mvcc::ReadView& store);
+    bool lacksChangesOf(const AuthDigest& copy) const;
+
+    std::set<std::pair<mvcc::Bucket, std::string>> names;
+    std::uint64_t revision = 0;
+};
+
 struct VersionDigest {
     struct Version {
         std::int64_t revision = 0, createRevision = 0;  // the second is 0 for a deletion
@@ -35,6 +44,7 @@ struct VersionDigest {
     static VersionDigest of(mvcc::ReadView& store, std::int64_t compactRevision, KeyNumbers& keys);
 
     std::vector<Version> versions;  // by key, oldest first
+    AuthDigest auth;
     std::int64_t revision = 1;
     std::int64_t compacted = 0;  // up to here, versions that were replaced or deleted may be gone
     bool hasAllRows = true;      // false for the readable pages of a damaged file

@@ -48,6 +48,7 @@ public:
         if (const auto entry = storage::decodeWalEntry(frame.data)) m_log.lastIndexAfterDamage = entry->index;
     }
     const std::optional<WalOverwrites::Place>& stoppedAt() const { return m_stoppedAt; }
+    bool hasMetadata() const { return m_hasMetadata; }
 
 private:
     bool addRecord(const storage::WalFrame& frame, const WalOverwrites::Place& place) {
@@ -57,6 +58,7 @@ private:
                 if (!metadata || (m_log.metadata.nodeId != 0 && m_log.metadata.nodeId != metadata->nodeId))
                     return false;
                 m_log.metadata = *metadata;
+                m_hasMetadata = true;
                 return true;
             }
             case storage::WalRecordType::entry: {
@@ -148,6 +150,7 @@ private:
 
     MemberLog& m_log;
     wire::RequestDecoder m_decoder;
+    bool m_hasMetadata = false;
     raft::Index m_ownCommit = 0;  // from before the received snapshot
     std::optional<std::uint32_t> m_crc;
     std::optional<storage::WalSnapshotMark> m_received;
@@ -155,8 +158,8 @@ private:
 };
 
 // Sets `damage` and `tornTail` after the walk.
-base::Status judgeLogEnd(MemberLog& log, const WalWalked& walked,
-                         const std::optional<WalOverwrites::Place>& stoppedAt) {
+base::Status judgeLogEnd(MemberLog& log, const WalWalked& walked, const std::optional<WalOverwrites::Place>& stoppedAt,
+                         bool hasMetadata) {
     const WalProblem* first = walked.problems.empty() ? nullptr : &walked.problems.front();
     if (stoppedAt && (first == nullptr || *stoppedAt < WalOverwrites::Place(first->sequence, first->offset))) {
         const auto segment = std::find_if(log.segments.begin(), log.segments.end(),
@@ -168,7 +171,7 @@ base::Status judgeLogEnd(MemberLog& log, const WalWalked& walked,
         (first->unfinished ? log.tornTail : log.damage) = problemAt(first->segment, first->offset, first->text);
     }
     if (log.damage) return {};
-    if (log.metadata.nodeId == 0) {
+    if (!hasMetadata) {
         log.damage = {RAFTARIUM_TEXT("Offline", "the WAL has no metadata record"), {}};
     } else if (log.state.commit > log.lastIndex) {
         log.damage = {RAFTARIUM_TEXT("Offline", "the commit index is {0}, but the entries end at index {1}"),
@@ -243,7 +246,8 @@ base::Result<MemberLog> MemberLog::read(const std::string& directory, raft::Inde
             return WalNext::goOn;
         });
     if (!walked) return walked.error();
-    if (auto judged = judgeLogEnd(log, *walked, builder.stoppedAt()); !judged) return judged.error();
+    if (auto judged = judgeLogEnd(log, *walked, builder.stoppedAt(), builder.hasMetadata()); !judged)
+        return judged.error();
     // A crash can leave the commit index behind the snapshot that was installed after it.
     log.state.commit = std::max(log.state.commit, log.snapshotIndex);
     return log;

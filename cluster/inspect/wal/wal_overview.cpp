@@ -38,7 +38,15 @@ bool WalOverview::isOverwritten(const WalMark& mark) const {
 
 WalEvidence WalOverview::evidenceOf(const WalMark& mark) const {
     if (mark.kind != WalRecordKind::entry || !mark.crcOk) return {};
-    if (isOverwritten(mark)) return {.isReplaced = true, .isWrittenAgain = termAt(mark.index) == mark.term};
+    // --force-new-cluster replaces entries with membership changes of the same term, which Raft never does.
+    const auto isForcedOver = [&mark](const Run& before, const Run& after) {
+        return !mark.confChange && before.term == mark.term && after.term == mark.term &&
+               after.firstIndex <= mark.index && mark.index < before.firstIndex + before.count;
+    };
+    if (isOverwritten(mark))
+        return {.isReplaced = true,
+                .isWrittenAgain = termAt(mark.index) == mark.term &&
+                                  std::ranges::adjacent_find(m_runs, isForcedOver) == m_runs.end()};
     const auto gap = std::ranges::upper_bound(m_gaps, WalOverwrites::Place{mark.segment, mark.offset}, {}, &Gap::place);
     if (gap == m_gaps.end()) return {.isCommitted = mark.index <= m_hardState.index};
     // A leader's entries of its own term stay in its log, so they are part of a snapshot that ends in that term.

@@ -96,8 +96,9 @@ base::Status checkLessons(const LessonArguments& arguments) {
     if (!lessons) return lessons.error();
     std::string out;
     for (const Lesson& one : *lessons) {
-        out += one.name + ": valid, " + std::to_string(one.steps.size()) + " steps, " +
-               std::to_string(one.questions()) + (one.questions() == 1 ? " question\n" : " questions\n");
+        out += one.name + ": valid, " + std::to_string(one.steps.size()) +
+               (one.steps.size() == 1 ? " step, " : " steps, ") + std::to_string(one.questions()) +
+               (one.questions() == 1 ? " question\n" : " questions\n");
         out += one.warnings;
         for (const lesson::Advice& advice : lesson::adviceOn(one))
             out += one.name + ".yaml:" + std::to_string(advice.fileLine) + ": suggestion: " + advice.text + "\n";

@@ -106,6 +106,10 @@ void addWalCommands(Commands& commands) {
             return usage("wal dump supports only text output and -w json");
         if (path->empty() && options->walDir.empty()) return usage(commands.needsOf(dump));
         options->json = *format == Format::json;
+        if (options->masksSecrets && !options->json)
+            return base::Status(
+                base::Error{base::Errc::invalidArgument,
+                            "--mask-secrets needs -w json; the text output masks passwords and tokens, but no values"});
         options->onAdvice = [](const std::string& advice) { db::printNote("Note: no record matches. " + advice); };
         options->onSecret = [] {
             db::printNote(

@@ -6,6 +6,7 @@ pragma ComponentBehavior: Bound
 
 import QtQuick
 import QtQuick.Templates as T
+import Raftarium.App
 import Raftarium.Models
 import Raftarium.Theme
 

@@ -154,7 +154,7 @@ MainWindow::MainWindow(Session* session, ClusterOpener* opener, const QSize& siz
     m_engine->setUiLanguage(Language::current());
     m_engine->retranslate();  // singletons may be older than the language
     QQmlComponent component(m_engine.get(), QUrl(QStringLiteral("qrc:/qt/qml/Raftarium/App/Main.qml")));
-    m_window = qobject_cast<QQuickWindow*>(component.createWithInitialProperties(properties));
+    if (component.isReady()) m_window = qobject_cast<QQuickWindow*>(component.createWithInitialProperties(properties));
     if (m_window == nullptr)
         qWarning().noquote() << component.errorString();
     else if (m_engine->incubationController() == nullptr)  // without one, lists create their hidden rows at once

@@ -89,6 +89,25 @@ class Scenario:
 
 
 class TestMistakes(unittest.TestCase):
+    def test_a_newer_backup_without_a_new_value_is_not_outvoted(self) -> None:
+        for lines, note in ((["user add alice:pw"], "users or roles that are in m2"), (["del a", "put b 2", "put b 1", "compact 6 --physical"], "compacted: a")):
+            etcd = Cluster(self, 3)
+            etcd.start()
+            for line in ("put a 1", "put b 1", "snapshot save old.db", *lines, "snapshot save new.db"):
+                etcd.etcdctl(line)
+            etcd.kill()
+            shutil.rmtree(etcd.home / "d")
+            for member, backup in enumerate(("old.db", "old.db", "new.db")):
+                etcd.run("etcdutl", "snapshot", "restore", backup, *etcd.identity(member))
+            etcd.start()
+            etcd.put("c", "1")
+            etcd.kill()
+            options = etcd.json("postmortem", "d")["options"]
+            self.assertEqual(options[0]["members"], ["m2"], options)
+            for option in (each for each in options if each["members"] != ["m2"]):
+                self.assertNotEqual(option["loses"], "nothing")
+                self.assertIn(note, " ".join(option["notes"]))
+
     def test_loses_nothing_is_never_false(self) -> None:
         first, last = map(int, os.environ.get("RAFTARIUM_SEEDS", "0-199" if os.environ.get("RAFTARIUM_LONG") else "0-2").split("-"))
         tried, said = Counter[str](), Counter[str]()
