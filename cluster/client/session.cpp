@@ -24,7 +24,7 @@ std::shared_ptr<const base::Text> refusalInWords(base::ApiError refusal) {
         return say(RAFTARIUM_TEXT("Client", "authentication is enabled on this cluster: sign in on the Security tab"));
     if (refusal == ApiError::authFailed) return say(RAFTARIUM_TEXT("Client", "incorrect user name or password"));
     if (refusal == ApiError::permissionDenied)
-        return say(RAFTARIUM_TEXT("Client", "permission denied: the Security tab lists each role's permissions"));
+        return say(RAFTARIUM_TEXT("Client", "permission denied: none of this user's roles allows it"));
     return nullptr;
 }
 

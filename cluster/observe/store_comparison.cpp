@@ -65,7 +65,7 @@ base::Text reasonText(HashGap::Reason reason) {
         case HashGap::Reason::noCommonRevision:
             break;
     }
-    return {RAFTARIUM_TEXT("Stores", "no two voters were at the same revision and compaction"), {}};
+    return {RAFTARIUM_TEXT("Stores", "hashing needs two reachable voters at the same revision and compaction"), {}};
 }
 
 }  // namespace

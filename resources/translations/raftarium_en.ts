@@ -542,10 +542,10 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%Ln older versions</source>
+        <source>%Ln nearby versions</source>
         <translation>
-            <numerusform>%Ln older version</numerusform>
-            <numerusform>%Ln older versions</numerusform>
+            <numerusform>%Ln nearby version</numerusform>
+            <numerusform>%Ln nearby versions</numerusform>
         </translation>
     </message>
 </context>

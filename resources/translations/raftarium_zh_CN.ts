@@ -2372,8 +2372,8 @@
         <translation>用户名或密码不正确</translation>
     </message>
     <message>
-        <source>permission denied: the Security tab lists each role&apos;s permissions</source>
-        <translation>权限不足：“安全”标签页列出了每个角色的权限</translation>
+        <source>permission denied: none of this user&apos;s roles allows it</source>
+        <translation>权限不足：此用户的角色都不允许这项操作</translation>
     </message>
     <message>
         <source>the request was not sent because the connection to {0} is read-only: allow writes in the app&apos;s menu first</source>
@@ -5445,8 +5445,8 @@
         <translation>所有比较都成立，所以执行 success 分支。{0}</translation>
     </message>
     <message>
-        <source>A comparison fails, so the failure branch runs. {0}</source>
-        <translation>有一项比较不成立，所以执行 failure 分支。{0}</translation>
+        <source>Not all comparisons hold, so the failure branch runs. {0}</source>
+        <translation>比较没有全部成立，所以执行 failure 分支。{0}</translation>
     </message>
     <message>
         <source>written again as {0}</source>
@@ -9756,7 +9756,7 @@
         <translation>Raft 只比较日志，不比较存储的数据，因此不会自行修复。多数节点也可能是错的，所以请先备份每个节点的数据，再替换数据有误的节点，然后解除告警。</translation>
     </message>
     <message>
-        <source>To compare the values, one member after another reads its whole store, which can delay writes for a second or more.</source>
+        <source>To compare the values, each member in turn reads its whole store, which can delay writes for a second or more.</source>
         <translation>比较值时，各成员会依次读取整个存储，写入可能因此延迟一秒或更久。</translation>
     </message>
     <message>
@@ -14563,7 +14563,7 @@
         <translation>不要用旧文件启动 {0}，但要保留这些文件的副本。然后运行“etcdctl member remove {1}”，再用空的数据目录把它加回来。</translation>
     </message>
     <message>
-        <source>The members have different data, and a majority does not show which is right. “{0}” loses no known writes. Compare the notes of the options before you choose.</source>
+        <source>The members have different data, and a majority does not show which is right. “{0}” loses no known writes. Read each option’s notes before you choose.</source>
         <translation>各成员的数据不一致，而多数派不能说明哪一方正确。“{0}”不丢失任何已知的写入。选择之前，请先比较各方案的说明。</translation>
     </message>
     <message>
@@ -19084,8 +19084,8 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>有请求失败或超时</translation>
     </message>
     <message>
-        <source>no two voters were at the same revision and compaction</source>
-        <translation>没有两个投票成员的修订版本和压缩位置都相同</translation>
+        <source>hashing needs two reachable voters at the same revision and compaction</source>
+        <translation>需要两个可达的投票成员，且修订版本和压缩位置都相同</translation>
     </message>
     <message>
         <source>The data on {0} was not compared</source>
@@ -20460,9 +20460,9 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>更早的值未知</translation>
     </message>
     <message numerus="yes">
-        <source>%Ln older versions</source>
+        <source>%Ln nearby versions</source>
         <translation>
-            <numerusform>%Ln 个较早的版本</numerusform>
+            <numerusform>附近的 %Ln 个版本</numerusform>
         </translation>
     </message>
 </context>

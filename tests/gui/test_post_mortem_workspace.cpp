@@ -110,6 +110,10 @@ private Q_SLOTS:
         QVERIFY(tail.fateOf(lost - 1, 2) == telemetry::EntryFate::committed);
         QCOMPARE(files.store()->range({"k5"})->versions.at(0).value, "v");
         QVERIFY(files.info().revision == 32 && files.info().commitRevision == 32);
+        m_session->selection()->select(observe::EntryRef{lost - 1, 2});
+        QTRY_COMPARE_WITH_TIMEOUT(m_session->links()->revision(), 32, kWithinMs);
+        m_session->selection()->select(observe::EntryRef{lost, 2});
+        QCOMPARE(m_session->links()->revision(), 0);
     }
 
     void examinesOnlyWhileVisible() {

@@ -97,7 +97,7 @@ base::Text effectSentence(WalType type, const std::optional<EntryOutcome>& outco
     if (outcome->branch == TxnBranch::success)
         return {RAFTARIUM_TEXT("Effect", "All comparisons hold, so the success branch runs. {0}"), {change}};
     if (outcome->branch == TxnBranch::failure)
-        return {RAFTARIUM_TEXT("Effect", "A comparison fails, so the failure branch runs. {0}"), {change}};
+        return {RAFTARIUM_TEXT("Effect", "Not all comparisons hold, so the failure branch runs. {0}"), {change}};
     return change;
 }
 

@@ -57,7 +57,7 @@ base::Text remarkOn(const Examination& exam, const MemberEvidence& member) {
     if (report.lastTerm != best.lastTerm) return {RAFTARIUM_TEXT("PostMortem", "Older last term"), {}};
     if (report.consistentIndex < best.consistentIndex)
         return {RAFTARIUM_TEXT("PostMortem", "Same log, older database"), {}};
-    if (!database || database->againstMembers != CheckResult::passed)
+    if (!database || database->againstMembers != CheckResult::passed || exam.copiesDiffer)
         return {RAFTARIUM_TEXT("PostMortem", "Same indexes"), {}};
     return {RAFTARIUM_TEXT("PostMortem", "Same log and database"), {}};
 }
@@ -133,7 +133,7 @@ void chooseVerdict(Examination& exam) {
             first->lostWrites == 0 && !first->lossUnknown
                 ? RAFTARIUM_TEXT("PostMortem",
                                  "The members have different data, and a majority does not show which is right. “{0}” "
-                                 "loses no known writes. Compare the notes of the options before you choose.")
+                                 "loses no known writes. Read each option’s notes before you choose.")
                 : RAFTARIUM_TEXT("PostMortem",
                                  "The members have different data, and no option keeps all of it. Check what each "
                                  "option lacks, and keep all the directories."),

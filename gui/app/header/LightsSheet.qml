@@ -162,7 +162,7 @@ T.Popup {
                 spacing: Theme.gap
                 WrappedLabel { text: root.dataHealth.match; visible: text.length > 0 }
                 WrappedLabel {
-                    text: qsTr("To compare the values, one member after another reads its whole store, "
+                    text: qsTr("To compare the values, each member in turn reads its whole store, "
                                + "which can delay writes for a second or more.")
                     quiet: true
                 }

@@ -82,7 +82,7 @@ void DataHealth::refresh() {
     }
     const bool canCompare = session() != nullptr && session()->phase() == Session::Live &&
                             isRemoteCluster(*session()->roster()) && session()->roster()->endpoints().size() > 1;
-    const QString match = canCompare && sentences.isEmpty() ? lastMatch() : QString();
+    const QString match = canCompare && sentences.isEmpty() && !noHashes ? lastMatch() : QString();
     if (canCompare == m_canCompare && match == m_match && summary == m_verdict && sentences == m_reasons &&
         leftOut == m_gap && noHashes == m_unknown)
         return;

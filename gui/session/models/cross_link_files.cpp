@@ -97,6 +97,8 @@ void CrossLinks::readFiles() {
 
 void CrossLinks::requestOutcomes() {
     if (!entry() && !change()) return;
+    if (offline())
+        connect(OfflineFates::of(offline()), &OfflineFates::changed, this, &CrossLinks::changed, Qt::UniqueConnection);
     EntryOutcomes* source = m_files->outcomes = outcomes();
     if (!source || readOutcomes()) return;
     connect(source, &EntryOutcomes::changed, this, &CrossLinks::outcomesAdvanced, Qt::UniqueConnection);

@@ -195,8 +195,9 @@ std::optional<observe::RevisionRef> CrossLinks::change() {
     if (m_write && m_write->revision != 0) return observe::RevisionRef{m_write->revision, 0};
     if (!m_files || m_files->revision == 0) return std::nullopt;
     // A running cluster may give that revision to another entry.
-    if (const auto known = fate(); !offline() && (!known || known->kind() != inspect::RecordFate::committed))
-        return std::nullopt;
+    const auto known = fate();
+    const inspect::RecordFate kind = known ? known->kind() : inspect::RecordFate::open;
+    if (offline() ? kind == inspect::RecordFate::lost : kind != inspect::RecordFate::committed) return std::nullopt;
     return observe::RevisionRef{m_files->revision, 0};
 }
 

@@ -19,6 +19,8 @@ class Row:
     reference_also: str  # a second result that is accepted from a real etcd, and never from our node
 
     def accepts(self, seen, reference):
+        if reference:  # etcd's memory depends on when Go's garbage collector last ran
+            seen = re.sub(r"memory grew by \d+ MiB", "memory kept", seen)
         if reference and self.reference_also and seen == self.reference_also:
             return True
         return re.fullmatch(self.want, seen, re.DOTALL) is not None

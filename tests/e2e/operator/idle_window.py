@@ -33,7 +33,7 @@ class TestIdleWindow(unittest.TestCase):
         logins = 'grpc_server_handled_total{grpc_code="OK",grpc_method="Authenticate"'
         goal = self.count(logins) + 4
         for user in ("root", "reader", "app", "nobody"):
-            self.etcd.spawn(user, "raftarium", "--connect", self.etcd.client[0], "--user", f"{user}:pw", "--workspace", "keys", "--size", "800x600")
+            self.etcd.spawn(user, "raftarium", "--connect", self.etcd.client[0], "--user", f"{user}:pw", "--workspace", "keys")
         wait_for("the logins", lambda: self.count(logins) >= goal, pause_s=0.5)
         calls_per_round = 70 if hides_status else 200  # the monitors repeat themselves every 5 s
         self.await_calls(2 * calls_per_round)

@@ -47,7 +47,6 @@ void KeyHistory::previewTarget() {
             if (ticket.expired() || pair.upTo != targetRevision() || isLoaded(pair.upTo)) return loadTarget();
             if (pair.changes.empty()) return refresh();
             m_latest = client::KeyValue(latest());
-            pair.compactRevision = m_past.compactRevision;
             m_reload = true;
             m_soon.start();
             take(std::move(pair), m_storeRevision);
@@ -111,6 +110,9 @@ void KeyHistory::finishRead(keys::VersionWindow window, std::int64_t target) {
 }
 
 void KeyHistory::take(client::KeyPast past, std::int64_t newestRevision) {
+    // Only a read that reaches a remote cluster's compaction reports it.
+    if (m_source && m_source->remote() && !past.whole)
+        past.compactRevision = std::max(past.compactRevision, m_past.compactRevision);
     m_past = std::move(past);
     m_storeRevision = newestRevision;
     m_known = true;

@@ -183,14 +183,17 @@ FocusScope {
     }
     Rectangle {  // what was read last stays, and says so
         anchors { left: list.left; right: list.right; bottom: list.bottom }
-        height: Theme.controlHeight
+        height: staleText.implicitHeight + Theme.gap
         visible: list.count > 0 && !root.offline && (!root.ready || root.tree.error.length > 0)
         color: Theme.color.panel
         border.width: 1
         border.color: Theme.color.warning
         radius: Theme.radiusSmall
         TextLabel {
-            anchors { fill: parent; leftMargin: Theme.gap; rightMargin: Theme.gap }
+            id: staleText
+            anchors.centerIn: parent
+            width: parent.width - 2 * Theme.gap
+            wrapMode: Text.Wrap
             text: (root.ready ? qsTr("A read failed, so the keys are shown as of revision %1.")
                               : qsTr("No node is reachable, so the keys are shown as of revision %1."))
                 .arg(String(root.tree.shownRevision))

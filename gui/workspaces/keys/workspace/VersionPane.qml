@@ -50,6 +50,7 @@ FocusScope {
         const row = versions.rowOf(revision)
         if (row >= 0)
             list.positionViewAtIndex(row > 1 ? row : 0, ListView.Contain)
+        scrolled.ask()  // other rows can be in view at the same contentY
     }
     function reportVisibleRows() {
         const first = Math.max(0, list.indexAt(list.width / 2, list.contentY + 1))
@@ -64,6 +65,7 @@ FocusScope {
         function onPastChanged() {
             if (root.history.lacksNewer)
                 moved.ask()
+            scrolled.ask()
         }
     }
     Connections {
@@ -107,7 +109,7 @@ FocusScope {
                 Layout.fillWidth: true
                 text: !root.history.written ? ""
                     : !root.history.confirmed ? qsTr("incomplete: versions may be missing")
-                    : root.history.lacksNewer ? qsTr("%Ln older versions", "", versions.versions)
+                    : root.history.lacksNewer ? qsTr("%Ln nearby versions", "", versions.versions)
                     : root.history.truncated ? qsTr("the latest %Ln versions", "", versions.versions)
                     : versions.versions === 0 ? qsTr("earlier values are unknown")
                     : versions.generations === 1 ? qsTr("%Ln versions", "", versions.versions)

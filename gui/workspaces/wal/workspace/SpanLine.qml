@@ -45,6 +45,7 @@ Item {
                 // A Row does not position an item of zero width, which would leave x out of date.
                 width: Math.max(0.1, Math.min(Math.ceil(implicitWidth), room))
                 height: root.height
+                opacity: width >= Math.min(implicitWidth, root.pixelSize) ? 1 : 0  // Qt cannot elide to less
                 text: root.spans[index]?.text ?? ""
                 isData: true
                 fixed: look === "code" || look === "key"
