@@ -291,7 +291,8 @@ FocusScope {
                     Layout.leftMargin: 1.5 * Theme.gap
                     Layout.rightMargin: Theme.gap
                     Layout.preferredHeight: 2.6 * Theme.smallSize
-                    visible: browser.history.newest > 0 && browser.history.keepVersions >= 0 && !browser.history.lacksNewer
+                    visible: browser.history.newest > 0 && browser.history.keepVersions >= 0
+                        && !browser.history.lacksNewer
                     enabled: !browser.source.readOnly
                     history: browser.history
                     acts: browser.acts

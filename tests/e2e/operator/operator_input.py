@@ -70,10 +70,10 @@ class TestFiles(unittest.TestCase):
         self.assertIs(exported["kvs"][0]["certain"], False)
         self.assertEqual(exported["doubtful_keys"][0]["other_values"][0]["value"], "Z29vZA==")
         released = {"header": exported["header"], "kvs": [{name: value for name, value in exported["kvs"][0].items() if name != "certain"}]}
-        for content, flags, expected in ((exported, [], "good"), (released, [], "good"), (released["kvs"], [], "good"),
-                                         (released, ["--include-uncertain"], "LOST")):
+        for content, flags, expected in ((exported, "", "good"), (released, "", "good"), (released["kvs"], "", "good"),
+                                         (released, "--include-uncertain", "LOST")):
             (etcd.home / "keys.json").write_text(json.dumps(content))
-            etcd.run("raftariumctl", "--endpoints", etcd.client[others[0]], "keys", "import", "keys.json", "--overwrite", *flags, check=False)
+            etcd.run("raftariumctl", "--endpoints", etcd.client[others[0]], "keys", "import", "keys.json", "--overwrite", *flags.split(), check=False)
             self.assertEqual(etcd.values(others[0]), {"k": expected})
 
     def test_the_wal_of_ordinary_requests(self) -> None:
@@ -115,8 +115,8 @@ class TestFiles(unittest.TestCase):
             etcd.values(0)
             for size, status in ((2_100_000, 1), (1_900_000, 0)):
                 (etcd.home / "keys.json").write_text(json.dumps({"key": "k", "value": "!" * size}))
-                for flags in (["--dry-run"], []):
-                    done = etcd.run("raftariumctl", "--endpoints", etcd.client[0], "keys", "import", "keys.json", *flags, check=False)
+                for flags in ("--dry-run", ""):
+                    done = etcd.run("raftariumctl", "--endpoints", etcd.client[0], "keys", "import", "keys.json", *flags.split(), check=False)
                     self.assertEqual(min(done.returncode, 1), status, (program, size, flags, done.stderr))
 
 

@@ -89,6 +89,7 @@ public:
     void setAsOf(double revision);
     bool loading() const { return (m_asking || m_previewing) && (!m_known || !isLoaded(targetRevision())); }
     bool lacksNewer() const { return m_past.upTo != 0; }
+    bool isPreview() const { return lacksNewer() && m_reload; }  // a longer list is about to be read
     bool knowsAsOf() const { return m_known && (m_asOf == 0 || isLoaded(m_asOf)); }
     double missingRevision() const {
         return m_known && isLoaded(m_wanted) && lastPutUpTo(m_wanted) == 0 ? static_cast<double>(m_wanted) : 0;

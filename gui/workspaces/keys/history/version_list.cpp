@@ -141,7 +141,13 @@ void VersionList::addWriters(std::vector<VersionRow>& rows) const {
     std::size_t end = versions.size();  // the rows are newest first, and the versions oldest first
     for (VersionRow& row : rows) {
         if (row.kind != version_kind::Put && row.kind != version_kind::Tombstone) continue;
-        while (end > 0 && static_cast<double>(versions[end - 1].revision) > row.revision) --end;
+        for (std::size_t begin = 0; begin < end;) {
+            const std::size_t middle = begin + (end - begin) / 2;
+            if (static_cast<double>(versions[middle].revision) > row.revision)
+                end = middle;
+            else
+                begin = middle + 1;
+        }
         if (end == 0) return;
         const inspect::HistoryVersion& version = versions[end - 1];
         const bool isSameWrite = static_cast<double>(version.revision) == row.revision && version.revisionSpread == 0 &&
@@ -222,6 +228,7 @@ void VersionList::readLeases(bool again) {
 void VersionList::readVisibleRows() {
     readLeases(false);
     if (m_reading || !m_history || !m_history->active() || !m_history->source()) return;
+    if (m_history->isPreview()) return;  // the value on screen gets the limited requests first
     std::vector<VersionRow> wanted;
     for (int i = m_first; i <= m_last && i < m_rows.count() && wanted.size() < kVersionsPerRead; ++i) {
         const VersionRow& row = m_rows.rows()[static_cast<std::size_t>(i)];

@@ -151,6 +151,7 @@ FocusScope {
             focus: true
             clip: true
             cacheBuffer: 0
+            reuseItems: true
             model: versions.rows
             currentIndex: -1
             keyNavigationEnabled: false
