@@ -104,14 +104,14 @@ private Q_SLOTS:
         openFolder();
         OfflineSource& files = *m_session->offline();
         files.select(files.paths().front());
-        QTRY_COMPARE_WITH_TIMEOUT(files.state(), OfflineSource::Loaded, kWithinMs);
+        QTRY_COMPARE(files.state(), OfflineSource::Loaded);
         const inspect::TailFate& tail = OfflineFates::of(&files)->tail();
         QVERIFY(tail.fateOf(lost, 2) == telemetry::EntryFate::superseded && !tail.fateOf(lost, 3));
         QVERIFY(tail.fateOf(lost - 1, 2) == telemetry::EntryFate::committed);
         QCOMPARE(files.store()->range({"k5"})->versions.at(0).value, "v");
         QVERIFY(files.info().revision == 32 && files.info().commitRevision == 32);
         m_session->selection()->select(observe::EntryRef{lost - 1, 2});
-        QTRY_COMPARE_WITH_TIMEOUT(m_session->links()->revision(), 32, kWithinMs);
+        QTRY_COMPARE(m_session->links()->revision(), 32);
         m_session->selection()->select(observe::EntryRef{lost, 2});
         QCOMPARE(m_session->links()->revision(), 0);
     }

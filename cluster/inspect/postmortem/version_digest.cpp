@@ -45,6 +45,10 @@ public:
             compareKey(takeKey(own, key), takeKey(other, key));
         }
         sortAbsentVersions();
+        // Two histories can create the same key at the same revision by chance.
+        if (m_result.equalVersions == 0 || m_result.isRenumbered || !m_absent.empty() ||
+            !m_result.unverified.keys.empty())
+            for (const Version& version : m_presumed) add(m_result.unverified, version);
         return std::move(m_result);
     }
 
@@ -89,7 +93,9 @@ private:
         if (m_copy.revision >= m_store.compacted || (exists && kept->revision <= m_copy.revision)) return false;
         // The copy ends before the compaction. Only the same generation of the key shows that the store had the
         // version.
-        if (!isDeletion(version) && (!exists || kept->createRevision != version.createRevision))
+        if (exists && kept->createRevision == version.createRevision)
+            m_presumed.push_back(version);
+        else if (!isDeletion(version))
             add(m_result.unverified, version);
         return true;
     }
@@ -119,7 +125,7 @@ private:
 
     const VersionDigest &m_store, &m_copy;
     const KeyNumbers& m_keys;
-    std::vector<Version> m_absent;
+    std::vector<Version> m_absent, m_presumed;
     VersionComparison m_result;
 };
 
