@@ -75,7 +75,9 @@ public:
         m_process.waitForFinished();
     }
     Output ctl(const QStringList& arguments, const QByteArray& input = {}) const {
-        return run(program("etcdctl"), QStringList{"--endpoints", m_clientUrl} + arguments, input);
+        // The dial timeout includes the login, whose bcrypt can exceed the default on a busy machine.
+        return run(program("etcdctl"), QStringList{"--endpoints", m_clientUrl, "--dial-timeout=30s"} + arguments,
+                   input);
     }
     QString clientUrl() const { return m_clientUrl; }
     QString peerUrl() const { return m_peerUrl; }
