@@ -63,7 +63,7 @@ base::Status deleteData(const std::string& directory) {
 
 // A reservation keeps the user from creating clusters, which must not last for a whole pause.
 void endReservationIfPausable(PortReservation& reservation, const NodeTable& table) {
-    if (SteppedTask::current() != nullptr || table.clock()->isPaused()) reservation.lock = Fd();
+    if (table.clock()->isShared()) reservation.lock = Fd();
 }
 
 bool hasData(const NodeSpec& node) {
