@@ -6,7 +6,7 @@ import QtQuick
 import Raftarium.Keys
 import Raftarium.Theme
 
-Row {
+Item {
     id: root
 
     required property KeyHistory history
@@ -29,7 +29,6 @@ Row {
                              + "readable.", "", gone).arg(kept.length > 0 ? kept[kept.length - 1] : history.newest)
     }
 
-    spacing: Theme.gap
     height: Math.max(choice.height, 2.6 * Theme.smallSize)  // two lines of what it does
     TextLabel {
         id: name
@@ -39,6 +38,7 @@ Row {
     }
     Segments {
         id: choice
+        x: name.width + Theme.gap
         anchors.verticalCenter: parent.verticalCenter
         property int pointed: pointer.hovered
             ? Math.min(3, Math.max(0, Math.floor(pointer.point.position.x / width * 4))) : -1
@@ -50,7 +50,8 @@ Row {
         HoverHandler { id: pointer }
     }
     TextLabel {
-        width: root.width - name.width - choice.width - 2 * Theme.gap
+        x: choice.x + choice.width + Theme.gap
+        width: root.width - x
         anchors.verticalCenter: parent.verticalCenter
         text: choice.pointed >= 0 ? root.effect(root.numbers[choice.pointed])
             : root.history.keepVersions > 0 ? qsTr("The newest %Ln versions are kept.", "", root.history.keepVersions)

@@ -18,7 +18,8 @@ FocusScope {
     property ChangeList changes  // the compact form has none
     property bool compact: false  // searches only the names of keys, and shows values instead of sizes
     readonly property KeyBrowser browser: commands.browser
-    readonly property real minimumHeight: search.height + asOf.height + list.prefixBarHeight + 4.5 * list.rowHeight
+    readonly property real minimumHeight: search.implicitHeight + asOf.implicitHeight + list.prefixBarHeight
+                                          + 4.5 * list.rowHeight
     property bool showsChanges: false
     property string recoveryNote  // about a compacted revision that is read from the WAL
     property int order: -1  // a RankedTree.Order, or -1 for key order
