@@ -108,7 +108,7 @@ UseRule ruleOf(FileUse use) {
         case FileUse::situation:
             return {nameOfKind(FileKind::situation), {situation, repackedSituation}};
         case FileUse::app:
-            return {RAFTARIUM_TEXT("FileKind", "a situation, recording, WAL or snapshot"),
+            return {RAFTARIUM_TEXT("FileKind", "a file that the app can open"),
                     {walSegment, database, ownDatabase, compressedDatabase, recording, situation, repackedSituation}};
         case FileUse::lesson:
             return {nameOfKind(FileKind::lesson), anyTextOr(lesson)};

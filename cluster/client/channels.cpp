@@ -255,6 +255,14 @@ base::Error errorOf(const grpc::Status& status, const std::string& where) {
     const base::ApiError refusal = base::apiErrorNamed(status.error_message());
     error.api = static_cast<int>(refusal);
     error.said = refusalInWords(refusal);
+    // The path of a node's own socket means nothing to the user.
+    const bool isSilent = status.error_code() == grpc::StatusCode::UNAVAILABLE ||
+                          status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED;
+    if (!error.said && isSilent && where.starts_with("unix:") && !where.starts_with("unix://"))
+        error.said =
+            base::sayError(error.code,
+                           {RAFTARIUM_TEXT("Client", "the node did not respond; it may be down or frozen"), {}})
+                .said;
     return error;
 }
 

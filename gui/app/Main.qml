@@ -12,33 +12,26 @@ import Raftarium.Laboratory
 import Raftarium.Lessons
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 
 T.ApplicationWindow {
     id: window
 
-    required property Session mainSession
+    required property WindowContent content
     required property ClusterOpener opener
-    property SecondCluster mainSecond: null  // a copy that runs beside it
     property LessonPlayer lessons: null
     property LessonCopy lessonCopy: null
-    // During "Try it yourself", the whole window works on the copy of the lesson's cluster.
-    readonly property Session session: lessonCopy?.session ?? mainSession
-    readonly property SecondCluster second: lessonCopy?.second ?? mainSecond
+    readonly property Session session: content.session
+    readonly property SecondCluster second: content.second
     property BrowserState browserState: null
     property ClusterVisit visit: null
     property Laboratory laboratory: null
     property ExerciseRunner exercises: null
     property GradeBook grades: null
-    readonly property WindowMode mode: WindowMode {
-        lessons: window.lessons
-        laboratory: window.laboratory
-        puzzle: window.exercises?.puzzle ?? null
-        exerciseActive: window.exercises?.active ?? false
-    }
     // A lesson is setting up its cluster, so the stage and the timeline are hidden.
     readonly property bool preparing: (lessons?.preparing ?? false) && session.phase !== Session.Failed
     readonly property bool lessonLayoutMoving: page.scene.moving
-    property alias workspace: workspaces.current
+    property alias workspace: workspaces.name
     readonly property alias workspaceItem: workspaces.currentItem
     property bool presenting: false  // the class has a window of its own
     readonly property real space: Theme.gap * (low ? 1 : 1.5)  // between two parts
@@ -54,24 +47,36 @@ T.ApplicationWindow {
     property alias inspectorShown: panes.inspectorShown
     property alias feedShown: panes.feedShown
 
-    function openExercise(name: string) { exercises?.open(name) }
-    function openExerciseFile() { exerciseDialogs.openExerciseFile() }
-    function openSubmissions() { exerciseDialogs.openSubmissions() }
+    readonly property string subject: grades?.view === GradeBook.Table ? qsTr("Grades")
+        : content.inLesson ? lessons.lesson.title : content.breakRaft ? laboratory.title
+        : content.inPuzzle ? content.puzzle.title : content.hasTask ? exercises.task.title
+        : content.mode === WindowContent.LessonCopy ? qsTr("A copy of the lesson’s cluster") : session.clusterName
+    // The order of the groups is that of the menus, and decides which command gets a key.
+    readonly property CommandList commands: CommandList {
+        groups: [sidebar.puzzleCommands, page.guidedCommands, workspaces.itemGroup, sidebar.submissionCommands,
+            modeCommands, page.timeline.commands, viewCommands, workspaces.group, clusterCommands,
+            page.pictures.commands, openHost.group, lists.group, exportCommands, appearanceCommands, guidance.group]
+        stageShown: workspaces.stageShown
+        onStageRequested: workspaces.show(WorkspaceNavigator.Stage)
+    }
 
     width: 1600
     height: 1000
     minimumWidth: Math.min(900, Screen.desktopAvailableWidth)
     minimumHeight: Math.min(600, Screen.desktopAvailableHeight)
     visible: true
-    title: session.clusterName.length > 0 ? qsTr("%1 – Raftarium").arg(session.clusterName) : "Raftarium"
+    title: subject.length > 0 ? qsTr("%1 – Raftarium").arg(subject) : "Raftarium"
     onClosing: event => {
-        event.accepted = exerciseDialogs.confirmQuit()
-        if (event.accepted && presenting)
-            (presenter.item as PresenterWindow).close()  // it would keep the app running
+        const loss = content.lossOnClosing(true)
+        event.accepted = loss.length === 0
+        if (event.accepted)
+            return (presenter.item as PresenterWindow)?.close()  // it would keep the app running
+        requestActivate()
+        questions.confirmLoss(loss, () => Qt.exit(0))
     }
-    color: window.mode.sheet ? Theme.color.stage : Theme.color.window
+    color: window.content.sheet ? Theme.color.stage : Theme.color.window
 
-    Awake { on: window.presenting || window.mode.guided }
+    Awake { on: window.presenting || window.content.guided }
     FramePulse {
         id: pulse
         session: window.session
@@ -93,38 +98,26 @@ T.ApplicationWindow {
 
     Header {
         id: header
-        onWritesRequested: openHost.askToWrite()
         anchors.left: parent.left
         anchors.right: parent.right
         anchors.top: parent.top
         anchors.leftMargin: Theme.gapLarge
         anchors.rightMargin: Theme.gapLarge
         height: panes.stageAlone && workspaces.stageShown ? 0 : implicitHeight
-        visible: height > 0 && !window.mode.sheet
+        visible: height > 0 && !window.content.sheet
         workspace: workspaces.current
         hasPostMortem: workspaces.hasPostMortem
         postMortemVersion: workspaces.postMortemItem?.etcdVersion ?? ""
-        onWorkspaceRequested: name => workspaces.show(name)
-        session: window.session
-        mode: window.mode
+        commands: window.commands
+        content: window.content
         caption: page.scene.caption.story
         comparesEngines: page.scene.comparesEngines
         lessons: window.lessons
-        lessonCopy: window.lessonCopy
         laboratory: window.laboratory
-        controlsShown: panes.controlsShown
-        inspectorShown: panes.inspectorShown
-        inspecting: panes.inspecting
-        onMenuAsked: beside => menu.load().popup(beside, 0, beside.height)
-        onSheetAsked: sheet.load().open()
-        onSaveAsked: exportDialog.load().ask(ExportDialog.Recording)
-        onControlsAsked: panes.toggleControls()
-        onInspectorAsked: panes.toggleInspector()
-        onClusterMenuRequested: beside => clusterMenu.load().popup(beside, 0, beside.height)
     }
 
     Loader {
-        active: window.mode.sheet
+        active: window.content.sheet
         anchors.fill: header
         anchors.leftMargin: page.margin - Theme.gapLarge
         anchors.rightMargin: page.margin - Theme.gapLarge
@@ -138,8 +131,9 @@ T.ApplicationWindow {
         id: copyBanner
         anchors { left: header.left; right: header.right; top: header.bottom }
         height: visible ? implicitHeight : 0
-        visible: window.mode.onCopy
+        visible: window.content.mode === WindowContent.LessonCopy
         copy: window.lessonCopy
+        backCommand: modeCommands.named("backToLesson")
     }
 
     ExerciseSidebar {
@@ -152,12 +146,8 @@ T.ApplicationWindow {
         workspaceWidthMin: (workspaces.stageShown ? (panes.sideShown ? 760 : 0) : 880) * Theme.u
         runner: window.exercises
         grades: window.grades
-        onLessonRequested: name => lists.start(CourseCatalog.Lesson, name, 1)
-    }
-    ExerciseDialogs {
-        id: exerciseDialogs
-        runner: window.exercises
-        grades: window.grades
+        session: window.session
+        onLessonRequested: name => window.opener.openCourseItem(CourseCatalog.Lesson, name)
     }
 
     ClusterPage {
@@ -165,12 +155,12 @@ T.ApplicationWindow {
         anchors.fill: parent
         visible: workspaces.stageShown || workspaces.inLesson
         stageCovered: !workspaces.stageShown
-        session: window.session
         opener: window.opener
-        second: window.second
+        commands: window.commands
+        puzzleCommands: sidebar.puzzleCommands
         lessons: window.lessons
         laboratory: window.laboratory
-        mode: window.mode
+        content: window.content
         panes: panes
         color: window.color
         spacing: window.space
@@ -181,98 +171,51 @@ T.ApplicationWindow {
         preparing: window.preparing
         presenting: window.presenting
         guided: workspaces.locked
-        onOpenRequested: openHost.show(OpenDialog.File)
         onWipeRequested: node => questions.askWipe(node)
         onRemoveRequested: node => questions.askRemove(node)
         onTermClicked: term => guidance.explain(term)
-        onEndPresentationRequested: window.presenting = false
         onOtherScreenRequested: (presenter.item as PresenterWindow)?.moveToOtherScreen()
     }
     Workspaces {
         id: workspaces
 
         // In a lesson, a workspace replaces only the stage, so the caption and the step buttons stay.
-        readonly property bool inLesson: window.mode.lessonWorkspace.length > 0
+        readonly property bool inLesson: requested.length > 0
 
         anchors.fill: parent
         anchors.topMargin: header.height + copyBanner.height + (inLesson ? page.pictures.y : 0)
         anchors.bottomMargin: inLesson ? window.height - page.timeline.y : 0
         anchors.leftMargin: sidebar.visible ? sidebar.x + sidebar.reservedWidth : 1.5 * Theme.gap
         anchors.rightMargin: 1.5 * Theme.gap
-        session: window.session
+        content: window.content
         opener: window.opener
-        locked: (window.mode.titled && !inLesson) || window.bare
-        requested: window.mode.lessonWorkspace
+        locked: (window.content.titled && !inLesson) || window.bare
+        requested: window.content.inLesson ? window.lessons.workspace : ""
         dataVerdict: header.dataVerdict
         onOpenRequested: openHost.show(OpenDialog.File)
     }
 
     // qmllint disable unqualified
     LazyLoader {
-        id: menu
-        sourceComponent: MainMenu {
-            session: window.session
-            panes: page.panes  // in this component, the ids would name the menu's own properties
-            workspaces: guidance.workspaces
-            pictures: page.pictures
-            exercises: window.exercises
-            inspecting: openHost.rights.guest || window.session.phase === Session.Offline
-            onOpenRequested: dialogPage => openHost.show(dialogPage)
-            onSheetAsked: sheet.load().open()
-            onLessonsAsked: lists.openLessons()
-            onPuzzlesRequested: lists.openPuzzles()
-            onLaboratoryAsked: lists.openSchedules()
-            onGuidanceAsked: what => guidance.show(what)
-            onExportAsked: kind => exportDialog.load().ask(kind)
-            onAboutRequested: about.load().open()
-            onExerciseRequested: name => window.openExercise(name)
-            onExerciseFileRequested: window.openExerciseFile()
-            onSubmissionsRequested: window.openSubmissions()
-        }
-    }
-    LazyLoader {
-        id: clusterMenu
-        sourceComponent: ClusterMenu {
-            session: window.session
-            opener: window.opener
-            rights: openHost.rights
-            freePlay: window.mode.current === WindowMode.Free
-            temporary: window.mode.onCopy
-            onOpenAsked: dialogPage => openHost.show(dialogPage)
-            onSnapshotAsked: openHost.saveSnapshot()
-            onSituationRequested: openHost.saveSituation()
-            onWritingAsked: openHost.askToWrite()
-            onResetRequested: questions.askReset()
-            onDeleteRequested: questions.askDelete()
-        }
-    }
-    LazyLoader {
         id: exportDialog
         sourceComponent: ExportDialog {
-            lessons: window.mode.onCopy ? null : window.lessons
+            lessons: window.content.inLesson ? window.lessons : null
             session: window.session
             picture: page.pictures
             scene: page.scene
             onRecordingSaved: file => window.opener.recordingSaved(file)
         }
     }
-    LazyLoader {
-        id: sheet
-        sourceComponent: KeySheet {}
-    }
-    LazyLoader {
-        id: about
-        sourceComponent: AboutDialog {}
-    }
     // qmllint enable unqualified
     OpenHost {
         id: openHost
+        freePlay: !window.content.hasTask
         anchors.fill: parent
         session: window.session
         opener: window.opener
     }
     Loader {
-        active: (window.second?.watched ?? null) !== null
+        active: window.second.watched !== null
         // qmllint disable unqualified
         sourceComponent: BranchPlayer {
             second: window.second
@@ -285,13 +228,13 @@ T.ApplicationWindow {
     }
     Connections {
         target: window.session.branches
-        function onCompareRequested() { workspaces.show("cluster") }
+        function onCompareRequested() { workspaces.show(WorkspaceNavigator.Stage) }
     }
     Connections {
         target: window.lessons
-        function onPuzzleRequested(name: string) { window.openExercise(name) }
+        function onPuzzleRequested(name: string) { window.opener.openCourseItem(CourseCatalog.Puzzle, name) }
         function onHandoutRequested() {
-            if (!window.mode.onCopy)
+            if (window.content.mode !== WindowContent.LessonCopy)
                 exportDialog.load().ask(ExportDialog.Handout)
         }
     }
@@ -305,36 +248,19 @@ T.ApplicationWindow {
         target: window.lessons?.live ?? null
         function onSetupRequested() { sharing.load().openSetup() }
     }
-    Shortcut {
-        sequence: "Ctrl+Q"
-        context: Qt.ApplicationShortcut  // also in dialogs and in the presenter window
-        enabled: !(menu.item as MainMenu)?.opened  // the menu entry handles it then
-        onActivated: Qt.quit()
-    }
     VisitQuestion { visit: window.visit }
-    Binding {
-        target: window.session.invariants
-        property: "expected"
-        restoreMode: Binding.RestoreNone
-        value: window.mode.breakRaft || (window.mode.inPuzzle && window.mode.puzzle.ruleDisabled)
-               || (window.lessons?.violationExpected ?? false)
-    }
     GuidedLists {
         id: lists
         objectName: "guidedLists"
-        session: window.session
+        content: window.content
+        opener: window.opener
+        commands: window.commands
         lessons: window.lessons
         laboratory: window.laboratory
         browserState: window.browserState
         exercises: window.exercises
         grades: window.grades
-        onExerciseRequested: name => window.openExercise(name)
-        onExerciseFileRequested: window.openExerciseFile()
-        onSubmissionsRequested: window.openSubmissions()
         guideOpen: guidance.guideOpen
-        onTourRequested: guidance.showTour()
-        onGuideRequested: guidance.show("guide")
-        onOpenRequested: dialogPage => openHost.show(dialogPage)
     }
     Loader {
         id: presenter
@@ -343,10 +269,10 @@ T.ApplicationWindow {
         sourceComponent: PresenterWindow {
             // Qt 6.8 offers a key to a window and its transient child alike, and ignores it if both have a shortcut.
             transientParent: null
-            session: window.session
-            mode: window.mode
+            commands: window.commands
+            subject: window.subject
+            content: window.content
             mirrored: page.pictures
-            second: window.second
             comparedIndex: page.scene.comparedIndex
             lessons: window.lessons
             laboratory: window.laboratory
@@ -356,35 +282,16 @@ T.ApplicationWindow {
     }
     Guidance {
         id: guidance
-        workspaces: workspaces
         window: window
         session: window.session
         opener: window.opener
-        panes: panes
-        pictures: page.pictures
-        timeline: page.timeline
-        stepButtons: page.stepButtons
-        inspector: page.inspector
-        focused: window.activeFocusItem
+        commands: window.commands
+        clusterPage: page
         header: header
-        caption: page.scene.caption
         lessons: window.lessons
-        lessonCopy: window.lessonCopy
-        onSheetAsked: sheet.load().open()
-        onAboutRequested: about.load().open()
-        onOpenAsked: dialogPage => openHost.show(dialogPage)
-        onSnapshotAsked: openHost.saveSnapshot()
-        onSituationRequested: openHost.saveSituation()
-        onExportAsked: kind => exportDialog.load().ask(kind)
-        onBrowserRequested: kind => lists.openBrowser(kind, "")
-        onCourseItemRequested: (kind, name) => lists.start(kind, name, 1)
-        onExerciseFileRequested: window.openExerciseFile()
-        onSubmissionsRequested: window.openSubmissions()
-        onWipeAsked: node => questions.askWipe(node)
-        onRemoveAsked: node => questions.askRemove(node)
-        onResetRequested: questions.askReset()
-        onDeleteRequested: questions.askDelete()
-        onPresentationAsked: Platform.inBrowser ? questions.askPresent() : window.presenting = !window.presenting
+        course: lists.course
+        onPresentationRequested: Platform.inBrowser && !window.presenting ? questions.askPresent()
+                                                                          : window.presenting = !window.presenting
     }
     Questions {
         id: questions
@@ -392,20 +299,63 @@ T.ApplicationWindow {
         session: window.session
         onPresentationConfirmed: window.presenting = true
     }
-    WindowKeys {
-        id: keys
-        stageShown: workspaces.stageShown
-        session: window.session
-        second: window.second
-        focused: window.activeFocusItem
+    LessonRoom {
+        lessons: window.lessons
+        content: window.content
         panes: panes
         pictures: page.pictures
-        timeline: page.timeline
         inspector: page.inspector
-        stepButtons: page.stepButtons
-        guided: window.mode.guided
-        inPuzzle: window.mode.inPuzzle
-        asking: window.mode.inLesson && window.lessons.state === LessonPlayer.Asking
-        onSheetAsked: sheet.load().open()
+        workspaces: workspaces
     }
+
+    CommandGroup {
+        id: modeCommands
+        title: qsTr("Window")
+        session: window.session
+
+        Command {
+            name: "tryAgain"
+            title: qsTr("Try again")
+            when: window.session.phase === Session.Failed
+            onTriggered: window.opener.openAgain()
+        }
+        Command {
+            name: "tryIt"
+            title: qsTr("Try it yourself")
+            hint: qsTr("Experiment on a copy of this cluster, and then return to this step")
+            words: qsTr("free play experiment copy what if")
+            when: window.content.inLesson
+            whyNot: window.lessonCopy?.whyNot ?? ""
+            onTriggered: window.lessonCopy.open()
+        }
+        Command {
+            name: "backToLesson"
+            title: qsTr("Back to the lesson")
+            hint: qsTr("Delete this copy, and continue the lesson where you left it")
+            words: qsTr("return close copy")
+            when: window.content.mode === WindowContent.LessonCopy
+            onTriggered: questions.confirmLoss(window.content.lossOnClosing(false), () => window.lessonCopy.close())
+        }
+        Command {
+            name: "leave"
+            title: qsTr("Return to your cluster")
+            hint: window.content.inLesson || window.content.inPuzzle
+                  ? qsTr("Return to your cluster. Your progress is saved.") : title
+            words: qsTr("leave close free play")
+            menus: ["cluster"]
+            when: window.content.mode !== WindowContent.FreePlay
+            onTriggered: questions.confirmLoss(window.content.lossOnClosing(false), () => window.content.leave())
+        }
+    }
+    ClusterCommands { id: clusterCommands; content: window.content; questions: questions }
+    ExportCommands { id: exportCommands; session: window.session; onRequested: kind => exportDialog.load().ask(kind) }
+    ViewCommands {
+        id: viewCommands
+        content: window.content
+        panes: panes
+        pictures: page.pictures
+        inspector: page.inspector
+    }
+    AppearanceCommands { id: appearanceCommands; session: window.session }
+    CommandKeys { commands: window.commands }
 }

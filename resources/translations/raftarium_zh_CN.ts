@@ -65,74 +65,6 @@
         <source>Actions</source>
         <translation>操作</translation>
     </message>
-    <message>
-        <source>Write</source>
-        <translation>写入</translation>
-    </message>
-    <message>
-        <source>Send %1 to the leader (Shift+W)</source>
-        <translation>把 %1 发给领导者（Shift+W）</translation>
-    </message>
-    <message>
-        <source>Read</source>
-        <translation>读取</translation>
-    </message>
-    <message>
-        <source>Watch</source>
-        <translation>监听</translation>
-    </message>
-    <message>
-        <source>Partition</source>
-        <translation>分区</translation>
-    </message>
-    <message>
-        <source>Drag a line between nodes (P)</source>
-        <translation>在节点之间拖出一条线（P）</translation>
-    </message>
-    <message>
-        <source>Isolate the leader</source>
-        <translation>隔离领导者</translation>
-    </message>
-    <message>
-        <source>Isolate a follower</source>
-        <translation>隔离一个跟随者</translation>
-    </message>
-    <message>
-        <source>Remove all network and disk faults</source>
-        <translation>清除所有网络和磁盘故障</translation>
-    </message>
-    <message>
-        <source>Read %1 (Shift+R). To choose the node, use its menu.</source>
-        <translation>读取 %1（Shift+R）。要指定节点，请使用节点的菜单。</translation>
-    </message>
-    <message>
-        <source>Watch %1 (Shift+T). To choose the node, use its menu.</source>
-        <translation>监听 %1（Shift+T）。要指定节点，请使用节点的菜单。</translation>
-    </message>
-    <message>
-        <source>Lock</source>
-        <translation>加锁</translation>
-    </message>
-    <message>
-        <source>One client holds a lock by renewing a lease, while a second client waits for it</source>
-        <translation>一个客户端通过续租持有锁，另一个客户端等待这把锁</translation>
-    </message>
-    <message>
-        <source>Kill leader</source>
-        <translation>杀死领导者</translation>
-    </message>
-    <message>
-        <source>Heal all</source>
-        <translation>全部修复</translation>
-    </message>
-    <message>
-        <source>Command: %1</source>
-        <translation>命令：%1</translation>
-    </message>
-    <message>
-        <source>Remove all network and disk faults, and bring back every node</source>
-        <translation>清除所有网络和磁盘故障，并让所有节点恢复运行</translation>
-    </message>
 </context>
 <context>
     <name>AddMembers</name>
@@ -244,6 +176,57 @@
     <message>
         <source>(not revealed)</source>
         <translation>（未揭晓）</translation>
+    </message>
+</context>
+<context>
+    <name>AppearanceCommands</name>
+    <message>
+        <source>Appearance</source>
+        <translation>外观</translation>
+    </message>
+    <message>
+        <source>View</source>
+        <translation>视图</translation>
+    </message>
+    <message>
+        <source>Language</source>
+        <translation>语言</translation>
+    </message>
+    <message>
+        <source>Switch to the Projector theme</source>
+        <translation>切换到投影主题</translation>
+    </message>
+    <message>
+        <source>Switch to the Night theme</source>
+        <translation>切换到夜间主题</translation>
+    </message>
+    <message>
+        <source>Reduce motion</source>
+        <translation>减少动画</translation>
+    </message>
+    <message>
+        <source>Zoom in</source>
+        <translation>放大</translation>
+    </message>
+    <message>
+        <source>This is the largest size that fits the window.</source>
+        <translation>已经是窗口能容纳的最大尺寸。</translation>
+    </message>
+    <message>
+        <source>Zoom out</source>
+        <translation>缩小</translation>
+    </message>
+    <message>
+        <source>This is the smallest size.</source>
+        <translation>已经是最小尺寸。</translation>
+    </message>
+    <message>
+        <source>Reset zoom</source>
+        <translation>重置缩放</translation>
+    </message>
+    <message>
+        <source>This is already the normal size.</source>
+        <translation>已经是正常尺寸。</translation>
     </message>
 </context>
 <context>
@@ -2395,6 +2378,10 @@
         <source>timed out waiting for the revision of the last compaction</source>
         <translation>等待上次压缩的修订版本超时</translation>
     </message>
+    <message>
+        <source>the node did not respond; it may be down or frozen</source>
+        <translation>节点没有响应，可能已宕机或被冻结</translation>
+    </message>
 </context>
 <context>
     <name>ClientEditor</name>
@@ -2439,7 +2426,11 @@
     </message>
 </context>
 <context>
-    <name>ClusterMenu</name>
+    <name>ClusterCommands</name>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
     <message>
         <source>Reset</source>
         <translation>重置</translation>
@@ -2449,16 +2440,16 @@
         <translation>保留名称，用空节点重新开始</translation>
     </message>
     <message>
+        <source>Power on</source>
+        <translation>通电</translation>
+    </message>
+    <message>
         <source>Power off</source>
         <translation>断电</translation>
     </message>
     <message>
         <source>Kill all nodes at once. Unless the cluster has etcd nodes, whatever is not synced to disk is lost.</source>
         <translation>同时杀死所有节点。未落盘的数据会丢失（含 etcd 节点的集群除外）。</translation>
-    </message>
-    <message>
-        <source>Power on</source>
-        <translation>通电</translation>
     </message>
     <message>
         <source>Add node</source>
@@ -2485,52 +2476,32 @@
         <translation>把操作同步到 %1</translation>
     </message>
     <message>
-        <source>New cluster…</source>
-        <translation>新建集群…</translation>
-    </message>
-    <message>
-        <source>Open…</source>
-        <translation>打开…</translation>
-    </message>
-    <message>
-        <source>Connect to a running etcd…</source>
-        <translation>连接正在运行的 etcd…</translation>
-    </message>
-    <message>
-        <source>Disconnect</source>
-        <translation>断开连接</translation>
-    </message>
-    <message>
-        <source>Open recent</source>
-        <translation>最近打开</translation>
-    </message>
-    <message>
-        <source>Save a snapshot…</source>
-        <translation>保存快照…</translation>
-    </message>
-    <message>
-        <source>Allow writes to this cluster</source>
-        <translation>允许写入这个集群</translation>
-    </message>
-    <message>
-        <source>A remote cluster is read-only until you allow writes</source>
-        <translation>在你允许写入之前，远程集群是只读的</translation>
-    </message>
-    <message>
-        <source>Delete…</source>
-        <translation>删除…</translation>
-    </message>
-    <message>
         <source>Branches</source>
         <translation>分支</translation>
     </message>
     <message>
-        <source>Save situation…</source>
-        <translation>保存局面…</translation>
+        <source>Stop the load</source>
+        <translation>停止负载</translation>
     </message>
     <message>
-        <source>Save this moment in one file, which reopens paused, here or on another computer</source>
-        <translation>把这一刻保存为一个文件，在本机或其他电脑上打开时处于暂停状态</translation>
+        <source>Write keys continuously</source>
+        <translation>持续写入键</translation>
+    </message>
+    <message>
+        <source>No node is reachable.</source>
+        <translation>没有可连接的节点。</translation>
+    </message>
+    <message>
+        <source>Stop chaos and heal all faults</source>
+        <translation>停止混沌测试并修复所有故障</translation>
+    </message>
+    <message>
+        <source>Chaos: inject random faults</source>
+        <translation>混沌测试：注入随机故障</translation>
+    </message>
+    <message>
+        <source>Delete…</source>
+        <translation>删除…</translation>
     </message>
 </context>
 <context>
@@ -2538,6 +2509,13 @@
     <message>
         <source>%1 is the leader in term %2</source>
         <translation>%1 是任期 %2 的领导者</translation>
+    </message>
+</context>
+<context>
+    <name>Command</name>
+    <message>
+        <source>Space</source>
+        <translation>空格</translation>
     </message>
 </context>
 <context>
@@ -2557,6 +2535,13 @@
     <message>
         <source>Command</source>
         <translation>命令</translation>
+    </message>
+</context>
+<context>
+    <name>CommandButton</name>
+    <message>
+        <source>%1 (%2)</source>
+        <translation>%1（%2）</translation>
     </message>
 </context>
 <context>
@@ -2757,10 +2742,6 @@
         <translation>复制</translation>
     </message>
     <message>
-        <source>This is a recording</source>
-        <translation>这是一段录像</translation>
-    </message>
-    <message>
         <source>No commands yet</source>
         <translation>还没有输入过命令</translation>
     </message>
@@ -2795,6 +2776,10 @@
     <message>
         <source>etcdctl or raftariumctl command</source>
         <translation>etcdctl 或 raftariumctl 命令</translation>
+    </message>
+    <message>
+        <source>No cluster is running here</source>
+        <translation>这里没有正在运行的集群</translation>
     </message>
 </context>
 <context>
@@ -3879,6 +3864,18 @@
         <source>a client has not heard from its node for 30 seconds</source>
         <translation>客户端已有 30 秒没有收到节点的消息</translation>
     </message>
+    <message>
+        <source>a node has not reported its latest events</source>
+        <translation>有节点尚未报告最新的事件</translation>
+    </message>
+    <message>
+        <source>the action was interrupted</source>
+        <translation>操作被中断</translation>
+    </message>
+    <message>
+        <source>cannot change the membership because no member is running: start the cluster first</source>
+        <translation>没有成员在运行，无法变更成员：请先启动集群</translation>
+    </message>
 </context>
 <context>
     <name>ControlGroup</name>
@@ -3915,14 +3912,6 @@
     <message>
         <source>The Raft rule is still disabled.</source>
         <translation>那条 Raft 规则仍然是关掉的。</translation>
-    </message>
-    <message>
-        <source>Back to the lesson</source>
-        <translation>返回课程</translation>
-    </message>
-    <message>
-        <source>Delete this copy, and continue the lesson where you left it</source>
-        <translation>删除这个副本，从离开的地方继续上课</translation>
     </message>
     <message>
         <source>It starts paused at that exact moment. Act on it, or click Run.</source>
@@ -5618,6 +5607,10 @@
         <source>This file looks like a submission. Choose another name.</source>
         <translation>此文件可能是学生提交的作业。请换一个文件名。</translation>
     </message>
+    <message>
+        <source>Preparing a cluster for this puzzle</source>
+        <translation>正在为这道谜题准备集群</translation>
+    </message>
 </context>
 <context>
     <name>ExplanationPane</name>
@@ -5667,6 +5660,45 @@
     <message>
         <source>The folder {0} is not empty. Choose another name.</source>
         <translation>文件夹 {0} 不为空。请换一个名称。</translation>
+    </message>
+</context>
+<context>
+    <name>ExportCommands</name>
+    <message>
+        <source>Export</source>
+        <translation>导出</translation>
+    </message>
+    <message>
+        <source>Export handout…</source>
+        <translation>导出课堂讲义…</translation>
+    </message>
+    <message>
+        <source>save film open page handout hand-out</source>
+        <translation>保存 录像 打开 网页 讲义 save film open page</translation>
+    </message>
+    <message>
+        <source>Screenshot (PNG)…</source>
+        <translation>截图（PNG）…</translation>
+    </message>
+    <message>
+        <source>Vector image (SVG)…</source>
+        <translation>矢量图（SVG）…</translation>
+    </message>
+    <message>
+        <source>Video…</source>
+        <translation>视频…</translation>
+    </message>
+    <message>
+        <source>save film video</source>
+        <translation>保存 录像 视频 save film video</translation>
+    </message>
+    <message>
+        <source>Recording…</source>
+        <translation>录像…</translation>
+    </message>
+    <message>
+        <source>save film open replay</source>
+        <translation>保存 录像 打开 回放 save film open replay</translation>
     </message>
 </context>
 <context>
@@ -6710,10 +6742,6 @@
         <translation>一个 etcd 快照</translation>
     </message>
     <message>
-        <source>a situation, recording, WAL or snapshot</source>
-        <translation>局面、录像、WAL 或快照</translation>
-    </message>
-    <message>
         <source>an archive ({0}) that contains {1}</source>
         <translation>包含 {1} 的压缩包（{0}）</translation>
     </message>
@@ -6792,6 +6820,10 @@
     <message>
         <source>{0} is {1}; {2}</source>
         <translation>{0} 是 {1}；{2}</translation>
+    </message>
+    <message>
+        <source>a file that the app can open</source>
+        <translation>本应用能打开的文件</translation>
     </message>
 </context>
 <context>
@@ -7155,6 +7187,70 @@
         <source>The cluster’s name opens its menu, and “Safe” means that Raft’s guarantees hold. Faults and Inspect open side panels. Lessons are in the ☰ menu.</source>
         <translation>点击集群名称可打开集群菜单；“安全”表示 Raft 的各项保证都成立。“故障”和“检查”打开侧边面板。课程在 ☰ 菜单里。</translation>
     </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Go to %1</source>
+        <translation>转到 %1</translation>
+    </message>
+    <message>
+        <source>Help</source>
+        <translation>帮助</translation>
+    </message>
+    <message>
+        <source>Search commands…</source>
+        <translation>搜索命令…</translation>
+    </message>
+    <message>
+        <source>Presenter mode</source>
+        <translation>演示者模式</translation>
+    </message>
+    <message>
+        <source>Share with the class…</source>
+        <translation>与全班共享…</translation>
+    </message>
+    <message>
+        <source>Guide</source>
+        <translation>指南</translation>
+    </message>
+    <message>
+        <source>help manual</source>
+        <translation>帮助 手册 说明书</translation>
+    </message>
+    <message>
+        <source>Glossary</source>
+        <translation>术语表</translation>
+    </message>
+    <message>
+        <source>Common misconceptions</source>
+        <translation>常见误解</translation>
+    </message>
+    <message>
+        <source>One-minute tour</source>
+        <translation>一分钟导览</translation>
+    </message>
+    <message>
+        <source>Keyboard shortcuts</source>
+        <translation>键盘快捷键</translation>
+    </message>
+    <message>
+        <source>About Raftarium</source>
+        <translation>关于 Raftarium</translation>
+    </message>
+    <message>
+        <source>version license</source>
+        <translation>版本 许可证</translation>
+    </message>
+    <message>
+        <source>Quit</source>
+        <translation>退出</translation>
+    </message>
+    <message>
+        <source>exit close</source>
+        <translation>退出 关闭</translation>
+    </message>
 </context>
 <context>
     <name>GuideWindow</name>
@@ -7165,6 +7261,53 @@
     <message>
         <source>Back</source>
         <translation>返回</translation>
+    </message>
+</context>
+<context>
+    <name>GuidedLists</name>
+    <message>
+        <source>Open</source>
+        <translation>打开</translation>
+    </message>
+    <message>
+        <source>Lessons…</source>
+        <translation>课程…</translation>
+    </message>
+    <message>
+        <source>course chapters browse learn</source>
+        <translation>课程 章节 浏览 学习</translation>
+    </message>
+    <message>
+        <source>Puzzles…</source>
+        <translation>谜题…</translation>
+    </message>
+    <message>
+        <source>game challenge solve moves</source>
+        <translation>游戏 挑战 闯关 解谜</translation>
+    </message>
+    <message>
+        <source>Break Raft…</source>
+        <translation>破坏 Raft…</translation>
+    </message>
+    <message>
+        <source>laboratory rule schedule bug</source>
+        <translation>实验室 规则 剧本 缺陷</translation>
+    </message>
+    <message>
+        <source>Exercises…</source>
+        <translation>练习…</translation>
+    </message>
+    <message>
+        <source>homework practice assignment</source>
+        <translation>作业 练习 习题</translation>
+    </message>
+    <message>
+        <source>Grade submissions…</source>
+        <translation>批改作业…</translation>
+    </message>
+    <message>
+        <source>homework grades teacher class</source>
+        <translation>作业 成绩 评分 教师 班级</translation>
     </message>
 </context>
 <context>
@@ -7195,10 +7338,6 @@
         <translation>菜单</translation>
     </message>
     <message>
-        <source>Inspect</source>
-        <translation>检查</translation>
-    </message>
-    <message>
         <source>%1 · recording, %2% loaded</source>
         <translation>%1 · 录像，已读取 %2%</translation>
     </message>
@@ -7209,14 +7348,6 @@
     <message>
         <source>Keyboard shortcuts (?)</source>
         <translation>键盘快捷键（?）</translation>
-    </message>
-    <message>
-        <source>Leave Break Raft and return to your cluster</source>
-        <translation>离开“破坏 Raft”，回到你的集群</translation>
-    </message>
-    <message>
-        <source>Leave the lesson and return to your cluster. Your progress is saved.</source>
-        <translation>离开课程，回到你的集群。进度会保存。</translation>
     </message>
     <message numerus="yes">
         <source>%1 · %n data directories</source>
@@ -7253,32 +7384,8 @@
         <translation>集群菜单</translation>
     </message>
     <message>
-        <source>Faults</source>
-        <translation>故障</translation>
-    </message>
-    <message>
-        <source>Set the faults of links and disks, the pace and the load (C)</source>
-        <translation>设置链路和磁盘故障、节奏和负载（C）</translation>
-    </message>
-    <message>
-        <source>Open the inspector (I), or expand it to two tabs (X)</source>
-        <translation>打开检查器（I），或展开为两个标签页（X）</translation>
-    </message>
-    <message>
         <source>Try it</source>
         <translation>动手</translation>
-    </message>
-    <message>
-        <source>Try it yourself</source>
-        <translation>自己动手</translation>
-    </message>
-    <message>
-        <source>Experiment on a copy of this cluster, and then return to this step</source>
-        <translation>在这个集群的副本上做实验，之后回到这一步</translation>
-    </message>
-    <message>
-        <source>Leave the puzzle and return to your cluster</source>
-        <translation>退出谜题，回到你的集群</translation>
     </message>
 </context>
 <context>
@@ -8515,245 +8622,6 @@
     </message>
 </context>
 <context>
-    <name>KeySheet</name>
-    <message>
-        <source>Space</source>
-        <translation>空格</translation>
-    </message>
-    <message>
-        <source>Shift + ←  →</source>
-        <translation>Shift + ←  →</translation>
-    </message>
-    <message>
-        <source>Ctrl + +  −  0</source>
-        <translation>Ctrl + +  −  0</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>Cluster</source>
-        <translation>集群</translation>
-    </message>
-    <message>
-        <source>Window</source>
-        <translation>窗口</translation>
-    </message>
-    <message>
-        <source>Escape</source>
-        <translation>Esc</translation>
-    </message>
-    <message>
-        <source>Ctrl + Page ↑ ↓</source>
-        <translation>Ctrl + Page ↑ ↓</translation>
-    </message>
-    <message>
-        <source>Page ↑ ↓</source>
-        <translation>Page ↑ ↓</translation>
-    </message>
-    <message>
-        <source>Help</source>
-        <translation>帮助</translation>
-    </message>
-    <message>
-        <source>Replay slowly</source>
-        <translation>慢放一遍</translation>
-    </message>
-    <message>
-        <source>Previous or next message</source>
-        <translation>上一条、下一条消息</translation>
-    </message>
-    <message>
-        <source>Slower or faster</source>
-        <translation>更慢、更快</translation>
-    </message>
-    <message>
-        <source>Add a named bookmark</source>
-        <translation>添加命名书签</translation>
-    </message>
-    <message>
-        <source>Previous or next lesson step (also ← →)</source>
-        <translation>在课程中后退、前进；← → 也可以</translation>
-    </message>
-    <message>
-        <source>Choose an answer in a lesson</source>
-        <translation>在课程中选择答案</translation>
-    </message>
-    <message>
-        <source>Select a node</source>
-        <translation>选择节点</translation>
-    </message>
-    <message>
-        <source>Kill the selected node</source>
-        <translation>杀死所选节点</translation>
-    </message>
-    <message>
-        <source>Explain the selection</source>
-        <translation>解释所选内容</translation>
-    </message>
-    <message>
-        <source>Draw a partition</source>
-        <translation>划出网络分区</translation>
-    </message>
-    <message>
-        <source>Heal all links</source>
-        <translation>修复所有链路</translation>
-    </message>
-    <message>
-        <source>Next view</source>
-        <translation>下一个视图</translation>
-    </message>
-    <message>
-        <source>Hide panels</source>
-        <translation>隐藏面板</translation>
-    </message>
-    <message>
-        <source>Inspector</source>
-        <translation>检查器</translation>
-    </message>
-    <message>
-        <source>Expand the inspector</source>
-        <translation>放大检查器</translation>
-    </message>
-    <message>
-        <source>Show two tabs side by side</source>
-        <translation>并排显示两个标签页</translation>
-    </message>
-    <message>
-        <source>Previous or next tab</source>
-        <translation>上一个、下一个标签页</translation>
-    </message>
-    <message>
-        <source>Event feed</source>
-        <translation>发生了什么</translation>
-    </message>
-    <message>
-        <source>Timeline lanes</source>
-        <translation>时间线的泳道</translation>
-    </message>
-    <message>
-        <source>Appearance</source>
-        <translation>外观</translation>
-    </message>
-    <message>
-        <source>Switch theme</source>
-        <translation>切换主题</translation>
-    </message>
-    <message>
-        <source>Reduce motion</source>
-        <translation>减少动画</translation>
-    </message>
-    <message>
-        <source>Zoom in, out or reset</source>
-        <translation>放大、缩小、还原</translation>
-    </message>
-    <message>
-        <source>Search for a command</source>
-        <translation>搜索命令</translation>
-    </message>
-    <message>
-        <source>Open a cluster, file or folder</source>
-        <translation>打开集群、文件或文件夹</translation>
-    </message>
-    <message>
-        <source>Explain the term under the pointer</source>
-        <translation>解释指针下的术语</translation>
-    </message>
-    <message>
-        <source>Presenter mode</source>
-        <translation>演示者模式</translation>
-    </message>
-    <message>
-        <source>Show these shortcuts</source>
-        <translation>显示这些快捷键</translation>
-    </message>
-    <message>
-        <source>Quit</source>
-        <translation>退出</translation>
-    </message>
-    <message>
-        <source>Filter messages in the ring view</source>
-        <translation>筛选环形视图中的消息</translation>
-    </message>
-    <message>
-        <source>Leave a field, cancel a tool or clear the selection</source>
-        <translation>退出输入框或工具，或取消选择</translation>
-    </message>
-    <message>
-        <source>Previous view</source>
-        <translation>上一个视图</translation>
-    </message>
-    <message>
-        <source>Workspaces</source>
-        <translation>工作区</translation>
-    </message>
-    <message>
-        <source>Cluster, Keys or WAL</source>
-        <translation>集群、键或 WAL</translation>
-    </message>
-    <message>
-        <source>Next pane</source>
-        <translation>下一个窗格</translation>
-    </message>
-    <message>
-        <source>Search keys or filter records</source>
-        <translation>搜索键或筛选记录</translation>
-    </message>
-    <message>
-        <source>Go to a revision or index</source>
-        <translation>转到修订版本或索引</translation>
-    </message>
-    <message>
-        <source>Next change (Shift: previous)</source>
-        <translation>下一处更改（Shift：上一处）</translation>
-    </message>
-    <message>
-        <source>Return from a cross-link</source>
-        <translation>从交叉链接返回</translation>
-    </message>
-    <message>
-        <source>Write, read or watch a key</source>
-        <translation>写入、读取或监听一个键</translation>
-    </message>
-    <message>
-        <source>Close the key, or go up one level</source>
-        <translation>关闭该键，或返回上一级</translation>
-    </message>
-    <message>
-        <source>Backspace</source>
-        <translation>退格键</translation>
-    </message>
-    <message>
-        <source>Pause or run</source>
-        <translation>暂停或继续</translation>
-    </message>
-    <message>
-        <source>Previous or next caption; → steps a paused cluster</source>
-        <translation>上一条、下一条字幕；集群暂停时 → 单步推进</translation>
-    </message>
-    <message>
-        <source>Go to now</source>
-        <translation>回到现在</translation>
-    </message>
-    <message>
-        <source>Faults</source>
-        <translation>故障</translation>
-    </message>
-    <message>
-        <source>Reload the page; the session continues</source>
-        <translation>重新加载页面，会话不会中断</translation>
-    </message>
-    <message>
-        <source>Switch browser tabs; click the app’s tabs instead</source>
-        <translation>切换浏览器标签页；应用内的标签页请用鼠标点击</translation>
-    </message>
-    <message>
-        <source>Open the guide</source>
-        <translation>打开指南</translation>
-    </message>
-</context>
-<context>
     <name>KeyToolbar</name>
     <message>
         <source>Commands on keys</source>
@@ -8838,6 +8706,34 @@
     <message>
         <source>It was compacted, or it only deleted keys. Press Backspace for the overview.</source>
         <translation>它已被压缩，或者只删除了键。按 Backspace 返回概览。</translation>
+    </message>
+    <message>
+        <source>Compare two different versions first.</source>
+        <translation>请先比较两个不同的版本。</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>Search keys</source>
+        <translation>搜索键</translation>
+    </message>
+    <message>
+        <source>Go to a revision</source>
+        <translation>转到修订版本</translation>
+    </message>
+    <message>
+        <source>Close the key, or go up one level</source>
+        <translation>关闭该键，或返回上一级</translation>
+    </message>
+    <message>
+        <source>Next change</source>
+        <translation>下一处变化</translation>
+    </message>
+    <message>
+        <source>Previous change</source>
+        <translation>上一处变化</translation>
     </message>
 </context>
 <context>
@@ -8928,28 +8824,8 @@
         <translation>下一步 →</translation>
     </message>
     <message>
-        <source>Pause</source>
-        <translation>暂停</translation>
-    </message>
-    <message>
-        <source>Play</source>
-        <translation>播放</translation>
-    </message>
-    <message>
-        <source>Without the rule</source>
-        <translation>没有这条规则</translation>
-    </message>
-    <message>
         <source>Cost of the rule: %1</source>
         <translation>规则的代价：%1</translation>
-    </message>
-    <message>
-        <source>Replay</source>
-        <translation>重来</translation>
-    </message>
-    <message>
-        <source>Replay with the rule →</source>
-        <translation>启用规则后重放 →</translation>
     </message>
 </context>
 <context>
@@ -9482,6 +9358,61 @@
     </message>
 </context>
 <context>
+    <name>LessonCommands</name>
+    <message>
+        <source>The class answers by voting.</source>
+        <translation>这道题由全班投票作答。</translation>
+    </message>
+    <message>
+        <source>Type the answer.</source>
+        <translation>请输入答案。</translation>
+    </message>
+    <message>
+        <source>Click the answer, or use ↑ and ↓.</source>
+        <translation>请点击答案，或用 ↑ 和 ↓ 选择。</translation>
+    </message>
+    <message>
+        <source>There is no such answer.</source>
+        <translation>没有这个选项。</translation>
+    </message>
+    <message>
+        <source>Lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>Next</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>后退</translation>
+    </message>
+    <message>
+        <source>Go back one step and rewind the cluster view to that moment</source>
+        <translation>后退一步，集群视图也回到那一刻</translation>
+    </message>
+    <message>
+        <source>Replay slowly</source>
+        <translation>慢放</translation>
+    </message>
+    <message>
+        <source>Replay this step at 1/10 speed. The cluster keeps running.</source>
+        <translation>以 1/10 速度重放这一步。集群照常运行。</translation>
+    </message>
+    <message>
+        <source>Pause or run</source>
+        <translation>暂停或继续</translation>
+    </message>
+    <message>
+        <source>Choose an answer</source>
+        <translation>选择答案</translation>
+    </message>
+    <message>
+        <source>Previous or next answer</source>
+        <translation>上一个或下一个选项</translation>
+    </message>
+</context>
+<context>
     <name>LessonEnd</name>
     <message>
         <source>Saved as %1</source>
@@ -9832,10 +9763,6 @@
     <message>
         <source>%1, compacted</source>
         <translation>%1，已压缩</translation>
-    </message>
-    <message>
-        <source>Return to where you followed the link (Alt+←)</source>
-        <translation>返回点击链接之前的位置（Alt+←）</translation>
     </message>
     <message>
         <source>Click a record to see its log entry and revision.</source>
@@ -10213,104 +10140,57 @@
         <source>No display is available. To use the app in a browser, add --browser. To run a cluster without the app, use: raftariumctl cluster start demo</source>
         <translation>没有可用的显示环境。要在浏览器中使用本应用，请加上 --browser。要在不打开应用的情况下运行集群，请使用：raftariumctl cluster start demo</translation>
     </message>
-</context>
-<context>
-    <name>MainMenu</name>
     <message>
-        <source>Recording…</source>
-        <translation>录像…</translation>
+        <source>A copy of the lesson’s cluster</source>
+        <translation>本课集群的副本</translation>
     </message>
     <message>
-        <source>Lessons…</source>
-        <translation>课程…</translation>
+        <source>Window</source>
+        <translation>窗口</translation>
     </message>
     <message>
-        <source>Glossary</source>
-        <translation>术语表</translation>
+        <source>Try again</source>
+        <translation>重试</translation>
     </message>
     <message>
-        <source>Break Raft…</source>
-        <translation>破坏 Raft…</translation>
+        <source>Try it yourself</source>
+        <translation>自己动手</translation>
     </message>
     <message>
-        <source>Export handout…</source>
-        <translation>导出课堂讲义…</translation>
+        <source>Experiment on a copy of this cluster, and then return to this step</source>
+        <translation>在这个集群的副本上做实验，之后回到这一步</translation>
     </message>
     <message>
-        <source>Export</source>
-        <translation>导出</translation>
+        <source>free play experiment copy what if</source>
+        <translation>自由操作 实验 副本 如果</translation>
     </message>
     <message>
-        <source>Screenshot (PNG)…</source>
-        <translation>截图（PNG）…</translation>
+        <source>Back to the lesson</source>
+        <translation>返回课程</translation>
     </message>
     <message>
-        <source>Vector image (SVG)…</source>
-        <translation>矢量图（SVG）…</translation>
+        <source>Delete this copy, and continue the lesson where you left it</source>
+        <translation>删除这个副本，从离开的地方继续上课</translation>
     </message>
     <message>
-        <source>Video…</source>
-        <translation>视频…</translation>
+        <source>return close copy</source>
+        <translation>回到 关闭 副本</translation>
     </message>
     <message>
-        <source>Search commands…</source>
-        <translation>搜索命令…</translation>
+        <source>Return to your cluster</source>
+        <translation>返回你的集群</translation>
     </message>
     <message>
-        <source>Presenter mode</source>
-        <translation>演示者模式</translation>
+        <source>Return to your cluster. Your progress is saved.</source>
+        <translation>返回你的集群。进度已保存。</translation>
     </message>
     <message>
-        <source>Keyboard shortcuts</source>
-        <translation>键盘快捷键</translation>
+        <source>leave close free play</source>
+        <translation>离开 退出 关闭 自由操作</translation>
     </message>
     <message>
-        <source>About Raftarium</source>
-        <translation>关于 Raftarium</translation>
-    </message>
-    <message>
-        <source>Quit</source>
-        <translation>退出</translation>
-    </message>
-    <message>
-        <source>Language</source>
-        <translation>语言</translation>
-    </message>
-    <message>
-        <source>Help</source>
-        <translation>帮助</translation>
-    </message>
-    <message>
-        <source>Exercises</source>
-        <translation>练习</translation>
-    </message>
-    <message>
-        <source>Open exercise file…</source>
-        <translation>打开练习文件…</translation>
-    </message>
-    <message>
-        <source>Grade submissions…</source>
-        <translation>批改作业…</translation>
-    </message>
-    <message>
-        <source>Share with the class…</source>
-        <translation>与全班共享…</translation>
-    </message>
-    <message>
-        <source>Open files…</source>
-        <translation>打开文件…</translation>
-    </message>
-    <message>
-        <source>Connect to etcd…</source>
-        <translation>连接到 etcd…</translation>
-    </message>
-    <message>
-        <source>Puzzles…</source>
-        <translation>谜题…</translation>
-    </message>
-    <message>
-        <source>Guide</source>
-        <translation>指南</translation>
+        <source>Grades</source>
+        <translation>成绩</translation>
     </message>
 </context>
 <context>
@@ -11021,21 +10901,6 @@
     </message>
 </context>
 <context>
-    <name>MoveBar</name>
-    <message>
-        <source>Moves</source>
-        <translation>操作</translation>
-    </message>
-    <message>
-        <source>Partition</source>
-        <translation>分区</translation>
-    </message>
-    <message>
-        <source>Drag a line between nodes</source>
-        <translation>在节点之间拖出一条线</translation>
-    </message>
-</context>
-<context>
     <name>MoveMenu</name>
     <message>
         <source>%1 (%2)</source>
@@ -11653,529 +11518,6 @@
     </message>
 </context>
 <context>
-    <name>Offers</name>
-    <message>
-        <source>Cluster</source>
-        <translation>集群</translation>
-    </message>
-    <message>
-        <source>Draw a partition</source>
-        <translation>划出网络分区</translation>
-    </message>
-    <message>
-        <source>New five-node cluster</source>
-        <translation>新建五节点集群</translation>
-    </message>
-    <message>
-        <source>Tab</source>
-        <translation>标签页</translation>
-    </message>
-    <message>
-        <source>Window</source>
-        <translation>窗口</translation>
-    </message>
-    <message>
-        <source>Inspector</source>
-        <translation>检查器</translation>
-    </message>
-    <message>
-        <source>What happened</source>
-        <translation>发生了什么</translation>
-    </message>
-    <message>
-        <source>Glossary</source>
-        <translation>术语表</translation>
-    </message>
-    <message>
-        <source>Export</source>
-        <translation>导出</translation>
-    </message>
-    <message>
-        <source>Recording…</source>
-        <translation>录像…</translation>
-    </message>
-    <message>
-        <source>Time</source>
-        <translation>时间</translation>
-    </message>
-    <message>
-        <source>Space</source>
-        <translation>空格</translation>
-    </message>
-    <message>
-        <source>Slower</source>
-        <translation>更慢</translation>
-    </message>
-    <message>
-        <source>Faster</source>
-        <translation>更快</translation>
-    </message>
-    <message>
-        <source>Full motion</source>
-        <translation>完整动画</translation>
-    </message>
-    <message>
-        <source>Node</source>
-        <translation>节点</translation>
-    </message>
-    <message>
-        <source>Select %1</source>
-        <translation>选择 %1</translation>
-    </message>
-    <message>
-        <source>Go to %1</source>
-        <translation>转到 %1</translation>
-    </message>
-    <message>
-        <source>save film video</source>
-        <translation>保存 录像 视频 save film video</translation>
-    </message>
-    <message>
-        <source>save film open replay</source>
-        <translation>保存 录像 打开 回放 save film open replay</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <translation>打开</translation>
-    </message>
-    <message>
-        <source>New cluster…</source>
-        <translation>新建集群…</translation>
-    </message>
-    <message>
-        <source>A saved cluster…</source>
-        <translation>已保存的集群…</translation>
-    </message>
-    <message>
-        <source>Save a snapshot…</source>
-        <translation>保存快照…</translation>
-    </message>
-    <message>
-        <source>Break Raft…</source>
-        <translation>破坏 Raft…</translation>
-    </message>
-    <message>
-        <source>laboratory rule schedule bug</source>
-        <translation>实验室 规则 剧本 缺陷</translation>
-    </message>
-    <message>
-        <source>Stop the load</source>
-        <translation>停止负载</translation>
-    </message>
-    <message>
-        <source>Write keys continuously</source>
-        <translation>持续写入键</translation>
-    </message>
-    <message>
-        <source>Stop chaos and heal all faults</source>
-        <translation>停止混沌测试并修复所有故障</translation>
-    </message>
-    <message>
-        <source>Chaos: inject random faults</source>
-        <translation>混沌测试：注入随机故障</translation>
-    </message>
-    <message>
-        <source>Fork this cluster</source>
-        <translation>克隆这个集群</translation>
-    </message>
-    <message>
-        <source>Open recent</source>
-        <translation>最近打开</translation>
-    </message>
-    <message>
-        <source>A recording, WAL or snapshot…</source>
-        <translation>录像、WAL 或快照…</translation>
-    </message>
-    <message>
-        <source>View</source>
-        <translation>视图</translation>
-    </message>
-    <message>
-        <source>Hide panels</source>
-        <translation>隐藏面板</translation>
-    </message>
-    <message>
-        <source>Expand the inspector</source>
-        <translation>放大检查器</translation>
-    </message>
-    <message>
-        <source>Timeline lanes</source>
-        <translation>时间线的泳道</translation>
-    </message>
-    <message>
-        <source>Presenter mode</source>
-        <translation>演示者模式</translation>
-    </message>
-    <message>
-        <source>Keyboard shortcuts</source>
-        <translation>键盘快捷键</translation>
-    </message>
-    <message>
-        <source>Common misconceptions</source>
-        <translation>常见误解</translation>
-    </message>
-    <message>
-        <source>One-minute tour</source>
-        <translation>一分钟导览</translation>
-    </message>
-    <message>
-        <source>About Raftarium</source>
-        <translation>关于 Raftarium</translation>
-    </message>
-    <message>
-        <source>version license</source>
-        <translation>版本 许可证</translation>
-    </message>
-    <message>
-        <source>Quit</source>
-        <translation>退出</translation>
-    </message>
-    <message>
-        <source>exit close</source>
-        <translation>退出 关闭</translation>
-    </message>
-    <message>
-        <source>Export handout…</source>
-        <translation>导出课堂讲义…</translation>
-    </message>
-    <message>
-        <source>save film open page handout hand-out</source>
-        <translation>保存 录像 打开 网页 讲义 save film open page</translation>
-    </message>
-    <message>
-        <source>Screenshot (PNG)…</source>
-        <translation>截图（PNG）…</translation>
-    </message>
-    <message>
-        <source>Vector image (SVG)…</source>
-        <translation>矢量图（SVG）…</translation>
-    </message>
-    <message>
-        <source>Video…</source>
-        <translation>视频…</translation>
-    </message>
-    <message>
-        <source>Add a bookmark</source>
-        <translation>添加书签</translation>
-    </message>
-    <message>
-        <source>Explain the selection</source>
-        <translation>为什么会这样？</translation>
-    </message>
-    <message>
-        <source>Appearance</source>
-        <translation>外观</translation>
-    </message>
-    <message>
-        <source>Reduce motion</source>
-        <translation>减少动画</translation>
-    </message>
-    <message>
-        <source>Zoom in</source>
-        <translation>放大</translation>
-    </message>
-    <message>
-        <source>Zoom out</source>
-        <translation>缩小</translation>
-    </message>
-    <message>
-        <source>Reset zoom</source>
-        <translation>重置缩放</translation>
-    </message>
-    <message>
-        <source>Cluster workspace</source>
-        <translation>集群工作区</translation>
-    </message>
-    <message>
-        <source>Keys workspace</source>
-        <translation>键工作区</translation>
-    </message>
-    <message>
-        <source>WAL workspace</source>
-        <translation>WAL 工作区</translation>
-    </message>
-    <message>
-        <source>Lessons…</source>
-        <translation>课程…</translation>
-    </message>
-    <message>
-        <source>course chapters browse learn</source>
-        <translation>课程 章节 浏览 学习</translation>
-    </message>
-    <message>
-        <source>Exercises…</source>
-        <translation>练习…</translation>
-    </message>
-    <message>
-        <source>homework practice assignment</source>
-        <translation>作业 练习 习题</translation>
-    </message>
-    <message>
-        <source>Open exercise file…</source>
-        <translation>打开练习文件…</translation>
-    </message>
-    <message>
-        <source>homework assignment yaml</source>
-        <translation>作业 题目 yaml</translation>
-    </message>
-    <message>
-        <source>Grade submissions…</source>
-        <translation>批改作业…</translation>
-    </message>
-    <message>
-        <source>homework grades teacher class</source>
-        <translation>作业 成绩 评分 教师 班级</translation>
-    </message>
-    <message>
-        <source>Connect to a running etcd…</source>
-        <translation>连接正在运行的 etcd…</translation>
-    </message>
-    <message>
-        <source>Disconnect</source>
-        <translation>断开连接</translation>
-    </message>
-    <message>
-        <source>Share with the class…</source>
-        <translation>与全班共享…</translation>
-    </message>
-    <message>
-        <source>Pause or run</source>
-        <translation>暂停或继续</translation>
-    </message>
-    <message>
-        <source>Step</source>
-        <translation>单步</translation>
-    </message>
-    <message>
-        <source>Auto speed</source>
-        <translation>自动调速</translation>
-    </message>
-    <message>
-        <source>Client</source>
-        <translation>客户端</translation>
-    </message>
-    <message>
-        <source>Write</source>
-        <translation>写入</translation>
-    </message>
-    <message>
-        <source>Read</source>
-        <translation>读取</translation>
-    </message>
-    <message>
-        <source>Watch</source>
-        <translation>监听</translation>
-    </message>
-    <message>
-        <source>Lock</source>
-        <translation>加锁</translation>
-    </message>
-    <message>
-        <source>Clear all clients</source>
-        <translation>移除所有客户端</translation>
-    </message>
-    <message>
-        <source>Kill leader</source>
-        <translation>杀死领导者</translation>
-    </message>
-    <message>
-        <source>Heal all, and start the nodes that are down</source>
-        <translation>全部修复，并启动宕机的节点</translation>
-    </message>
-    <message>
-        <source>Power off</source>
-        <translation>断电</translation>
-    </message>
-    <message>
-        <source>Power on</source>
-        <translation>通电</translation>
-    </message>
-    <message>
-        <source>Reset the cluster</source>
-        <translation>重置集群</translation>
-    </message>
-    <message>
-        <source>Delete the cluster…</source>
-        <translation>删除集群…</translation>
-    </message>
-    <message>
-        <source>Faults</source>
-        <translation>故障</translation>
-    </message>
-    <message>
-        <source>controls pace links disks load chaos</source>
-        <translation>控制 节奏 链路 磁盘 负载 混沌</translation>
-    </message>
-    <message>
-        <source>Show commands</source>
-        <translation>显示命令</translation>
-    </message>
-    <message>
-        <source>Messages: only votes, entries and rejections</source>
-        <translation>消息：只显示投票、日志条目和拒绝</translation>
-    </message>
-    <message>
-        <source>Messages: dim heartbeats and responses</source>
-        <translation>消息：淡化心跳和响应</translation>
-    </message>
-    <message>
-        <source>Messages: all</source>
-        <translation>消息：全部</translation>
-    </message>
-    <message>
-        <source>Labels: writes</source>
-        <translation>标签：写入</translation>
-    </message>
-    <message>
-        <source>Labels: terms</source>
-        <translation>标签：任期</translation>
-    </message>
-    <message>
-        <source>Labels: values</source>
-        <translation>标签：值</translation>
-    </message>
-    <message>
-        <source>Go to now</source>
-        <translation>回到现在</translation>
-    </message>
-    <message>
-        <source>live present</source>
-        <translation>实时 现在</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>上一步</translation>
-    </message>
-    <message>
-        <source>Next caption</source>
-        <translation>下一条字幕</translation>
-    </message>
-    <message>
-        <source>Replay slowly</source>
-        <translation>慢放</translation>
-    </message>
-    <message>
-        <source>Previous event</source>
-        <translation>到上一个事件</translation>
-    </message>
-    <message>
-        <source>Switch to the Projector theme</source>
-        <translation>切换到投影主题</translation>
-    </message>
-    <message>
-        <source>Switch to the Night theme</source>
-        <translation>切换到夜间主题</translation>
-    </message>
-    <message>
-        <source>Save situation…</source>
-        <translation>保存局面…</translation>
-    </message>
-    <message>
-        <source>New key…</source>
-        <translation>新建键…</translation>
-    </message>
-    <message>
-        <source>put create add</source>
-        <translation>put 写入 创建 添加</translation>
-    </message>
-    <message>
-        <source>Edit the selected key</source>
-        <translation>编辑选中的键</translation>
-    </message>
-    <message>
-        <source>change value</source>
-        <translation>修改 值</translation>
-    </message>
-    <message>
-        <source>Delete the selected keys…</source>
-        <translation>删除选中的键…</translation>
-    </message>
-    <message>
-        <source>remove prefix</source>
-        <translation>移除 前缀</translation>
-    </message>
-    <message>
-        <source>Import keys…</source>
-        <translation>导入键…</translation>
-    </message>
-    <message>
-        <source>load file JSON</source>
-        <translation>加载 文件 JSON</translation>
-    </message>
-    <message>
-        <source>Export keys…</source>
-        <translation>导出键…</translation>
-    </message>
-    <message>
-        <source>save file JSON YAML</source>
-        <translation>保存 文件 JSON YAML</translation>
-    </message>
-    <message>
-        <source>Copy keys…</source>
-        <translation>复制键…</translation>
-    </message>
-    <message>
-        <source>duplicate prefix</source>
-        <translation>拷贝 前缀</translation>
-    </message>
-    <message>
-        <source>Move keys…</source>
-        <translation>移动键…</translation>
-    </message>
-    <message>
-        <source>rename prefix</source>
-        <translation>重命名 改名 前缀</translation>
-    </message>
-    <message>
-        <source>Restore keys…</source>
-        <translation>恢复键…</translation>
-    </message>
-    <message>
-        <source>recover deleted undelete undo backup</source>
-        <translation>找回 误删 已删除 撤销 备份</translation>
-    </message>
-    <message>
-        <source>Keys</source>
-        <translation>键</translation>
-    </message>
-    <message>
-        <source>Lesson</source>
-        <translation>课程</translation>
-    </message>
-    <message>
-        <source>Back to the lesson</source>
-        <translation>返回课程</translation>
-    </message>
-    <message>
-        <source>return close copy</source>
-        <translation>回到 关闭 副本</translation>
-    </message>
-    <message>
-        <source>Try it yourself</source>
-        <translation>自己动手</translation>
-    </message>
-    <message>
-        <source>free play experiment copy what if</source>
-        <translation>自由操作 实验 副本 如果</translation>
-    </message>
-    <message>
-        <source>Puzzles…</source>
-        <translation>谜题…</translation>
-    </message>
-    <message>
-        <source>game challenge solve moves</source>
-        <translation>游戏 挑战 闯关 解谜</translation>
-    </message>
-    <message>
-        <source>Guide</source>
-        <translation>指南</translation>
-    </message>
-    <message>
-        <source>help manual</source>
-        <translation>帮助 手册 说明书</translation>
-    </message>
-</context>
-<context>
     <name>Offline</name>
     <message>
         <source>{0} is in use and changes too often to be read; stop the member, or save a snapshot and open that</source>
@@ -12622,20 +11964,20 @@
         <translation>连接</translation>
     </message>
     <message>
-        <source>Choose a situation, a recording, a WAL, a snapshot or a cluster folder.</source>
-        <translation>请选择局面、录像、WAL、快照或集群文件夹。</translation>
-    </message>
-    <message>
-        <source>Open a situation, a recording, a snapshot, a cluster folder, or a WAL or data directory from Raftarium or etcd. For a post-mortem, open the parent folder of several data directories. %1 The original is never modified.</source>
-        <translation>打开局面、录像、快照、集群文件夹，或 Raftarium、etcd 的 WAL 或数据目录。要进行事后分析，请打开多个数据目录的父文件夹。原文件不会被修改。%1</translation>
-    </message>
-    <message>
         <source>The list starts in the shared folder.</source>
         <translation>列表最初显示的是共享文件夹。</translation>
     </message>
     <message>
         <source>You can also drag a file or folder onto the window.</source>
         <translation>也可以把文件或文件夹拖到窗口上。</translation>
+    </message>
+    <message>
+        <source>Choose a file or folder.</source>
+        <translation>请选择文件或文件夹。</translation>
+    </message>
+    <message>
+        <source>Open a situation, recording, lesson, puzzle, exercise, schedule, snapshot, WAL, data directory, cluster folder, key export or zip archive of submissions. For a post-mortem, open the parent folder of several data directories. %1 The original is never modified.</source>
+        <translation>可以打开局面、录像、课程、谜题、练习、剧本、快照、WAL、数据目录、集群文件夹、导出的键或作业的 zip 压缩包。要进行事后分析，请打开多个数据目录的父文件夹。原文件不会被修改。%1</translation>
     </message>
 </context>
 <context>
@@ -12669,16 +12011,72 @@
         <translation>保存</translation>
     </message>
     <message>
-        <source>A situation, a recording, a snapshot, a WAL, data directories or a cluster folder</source>
-        <translation>局面、录像、快照、WAL、数据目录或集群文件夹</translation>
-    </message>
-    <message>
         <source>file</source>
         <translation>文件</translation>
     </message>
     <message>
         <source>The file holds this moment with its data, faults and clients, everything that led to it, and the branches. It reopens paused, here or on another computer.</source>
         <translation>文件包含这一刻的数据、故障和客户端，此前的全部经过，以及各个分支。在本机或其他电脑上打开时处于暂停状态。</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>打开</translation>
+    </message>
+    <message>
+        <source>Save situation…</source>
+        <translation>保存局面…</translation>
+    </message>
+    <message>
+        <source>Save this moment in one file, which reopens paused, here or on another computer</source>
+        <translation>把这一刻保存为一个文件，在本机或其他电脑上打开时处于暂停状态</translation>
+    </message>
+    <message>
+        <source>Save a snapshot…</source>
+        <translation>保存快照…</translation>
+    </message>
+    <message>
+        <source>New five-node cluster</source>
+        <translation>新建五节点集群</translation>
+    </message>
+    <message>
+        <source>New cluster…</source>
+        <translation>新建集群…</translation>
+    </message>
+    <message>
+        <source>A saved cluster…</source>
+        <translation>已保存的集群…</translation>
+    </message>
+    <message>
+        <source>Open…</source>
+        <translation>打开…</translation>
+    </message>
+    <message>
+        <source>file folder recording WAL snapshot situation lesson exercise puzzle</source>
+        <translation>文件 文件夹 录像 WAL 快照 局面 课程 练习 谜题</translation>
+    </message>
+    <message>
+        <source>Open recent</source>
+        <translation>最近打开</translation>
+    </message>
+    <message>
+        <source>Connect to a running etcd…</source>
+        <translation>连接正在运行的 etcd…</translation>
+    </message>
+    <message>
+        <source>Disconnect</source>
+        <translation>断开连接</translation>
+    </message>
+    <message>
+        <source>Allow writes to this cluster</source>
+        <translation>允许写入这个集群</translation>
+    </message>
+    <message>
+        <source>A remote cluster is read-only until you allow writes</source>
+        <translation>在你允许写入之前，远程集群是只读的</translation>
+    </message>
+    <message>
+        <source>A situation, recording, lesson, puzzle, snapshot, WAL or data directory</source>
+        <translation>局面、录像、课程、谜题、快照、WAL 或数据目录</translation>
     </message>
 </context>
 <context>
@@ -13295,6 +12693,26 @@
         <source>situation</source>
         <translation>局面</translation>
     </message>
+    <message>
+        <source>lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>exercise or puzzle</source>
+        <translation>练习或谜题</translation>
+    </message>
+    <message>
+        <source>schedule</source>
+        <translation>剧本</translation>
+    </message>
+    <message>
+        <source>submissions</source>
+        <translation>作业</translation>
+    </message>
+    <message>
+        <source>JSON</source>
+        <translation>JSON</translation>
+    </message>
 </context>
 <context>
     <name>PathDialog</name>
@@ -13711,18 +13129,6 @@
 </context>
 <context>
     <name>PlayedMoves</name>
-    <message>
-        <source>Undo</source>
-        <translation>撤销</translation>
-    </message>
-    <message>
-        <source>Take back the last move (Ctrl+Z)</source>
-        <translation>撤销上一步（Ctrl+Z）</translation>
-    </message>
-    <message>
-        <source>Start over</source>
-        <translation>重新开始</translation>
-    </message>
     <message>
         <source>Take back the moves after this one</source>
         <translation>撤销这一步之后的操作</translation>
@@ -14677,6 +14083,18 @@
         <source>%1 – audience view</source>
         <translation>%1 – 观众视图</translation>
     </message>
+    <message>
+        <source>Zoom in</source>
+        <translation>放大</translation>
+    </message>
+    <message>
+        <source>Full screen</source>
+        <translation>全屏</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>关闭</translation>
+    </message>
 </context>
 <context>
     <name>ProblemLine</name>
@@ -14843,6 +14261,49 @@
     </message>
 </context>
 <context>
+    <name>PuzzleCommands</name>
+    <message>
+        <source>You haven’t made a move yet.</source>
+        <translation>你还没有走任何一步。</translation>
+    </message>
+    <message>
+        <source>Puzzle</source>
+        <translation>谜题</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>走一步</translation>
+    </message>
+    <message>
+        <source>Answer</source>
+        <translation>答案</translation>
+    </message>
+    <message>
+        <source>Undo</source>
+        <translation>撤销</translation>
+    </message>
+    <message>
+        <source>Take back the last move</source>
+        <translation>撤销上一步</translation>
+    </message>
+    <message>
+        <source>Start over</source>
+        <translation>重新开始</translation>
+    </message>
+    <message>
+        <source>Hint</source>
+        <translation>提示</translation>
+    </message>
+    <message>
+        <source>Show a solution</source>
+        <translation>演示解法</translation>
+    </message>
+    <message>
+        <source>Start over, and watch the best known moves</source>
+        <translation>从头开始，演示已知步数最少的解法</translation>
+    </message>
+</context>
+<context>
     <name>PuzzleGoals</name>
     <message>
         <source>Hidden until you get there</source>
@@ -14873,18 +14334,6 @@
     <message>
         <source>Next puzzle</source>
         <translation>下一道谜题</translation>
-    </message>
-    <message>
-        <source>Hint</source>
-        <translation>提示</translation>
-    </message>
-    <message>
-        <source>Show a solution</source>
-        <translation>演示解法</translation>
-    </message>
-    <message>
-        <source>Start over, and watch the best known moves</source>
-        <translation>从头开始，演示已知步数最少的解法</translation>
     </message>
     <message>
         <source>Save submission…</source>
@@ -15057,6 +14506,14 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>You are viewing the past, but edits in Keys always apply to the live cluster.</source>
         <translation>你正在查看过去，但在“键”中所做的修改总是作用于实时集群。</translation>
     </message>
+    <message>
+        <source>Leave without saving?</source>
+        <translation>不保存就离开吗？</translation>
+    </message>
+    <message>
+        <source>Leave</source>
+        <translation>离开</translation>
+    </message>
 </context>
 <context>
     <name>QuotaSummary</name>
@@ -15193,6 +14650,18 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>situation</source>
         <translation>局面</translation>
+    </message>
+    <message>
+        <source>lesson</source>
+        <translation>课程</translation>
+    </message>
+    <message>
+        <source>exercise or puzzle</source>
+        <translation>练习或谜题</translation>
+    </message>
+    <message>
+        <source>schedule</source>
+        <translation>剧本</translation>
     </message>
 </context>
 <context>
@@ -17190,6 +16659,41 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
 </context>
 <context>
+    <name>ScheduleCommands</name>
+    <message>
+        <source>Break Raft</source>
+        <translation>破坏 Raft</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>下一步</translation>
+    </message>
+    <message>
+        <source>Previous step</source>
+        <translation>上一步</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>暂停</translation>
+    </message>
+    <message>
+        <source>Play</source>
+        <translation>播放</translation>
+    </message>
+    <message>
+        <source>Replay</source>
+        <translation>重来</translation>
+    </message>
+    <message>
+        <source>Without the rule</source>
+        <translation>没有这条规则</translation>
+    </message>
+    <message>
+        <source>Replay with the rule →</source>
+        <translation>启用规则后重放 →</translation>
+    </message>
+</context>
+<context>
     <name>ScopeForm</name>
     <message>
         <source>Keys</source>
@@ -17975,6 +17479,109 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
 </context>
 <context>
+    <name>StageCommands</name>
+    <message>
+        <source>There is no leader now.</source>
+        <translation>现在没有领导者。</translation>
+    </message>
+    <message>
+        <source>This connection is read-only. You can allow writes from the menu.</source>
+        <translation>此连接是只读的。可以在菜单中允许写入。</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Write</source>
+        <translation>写入</translation>
+    </message>
+    <message>
+        <source>Send %1 to the leader</source>
+        <translation>把 %1 发给领导者</translation>
+    </message>
+    <message>
+        <source>Read</source>
+        <translation>读取</translation>
+    </message>
+    <message>
+        <source>Read %1. To choose the node, use its menu.</source>
+        <translation>读取 %1。要指定节点，请使用节点的菜单。</translation>
+    </message>
+    <message>
+        <source>Watch</source>
+        <translation>监听</translation>
+    </message>
+    <message>
+        <source>Watch %1. To choose the node, use its menu.</source>
+        <translation>监听 %1。要指定节点，请使用节点的菜单。</translation>
+    </message>
+    <message>
+        <source>Lock</source>
+        <translation>加锁</translation>
+    </message>
+    <message>
+        <source>One client holds a lock by renewing a lease, while a second client waits for it</source>
+        <translation>一个客户端通过续租持有锁，另一个客户端等待这把锁</translation>
+    </message>
+    <message>
+        <source>Clear all clients</source>
+        <translation>移除所有客户端</translation>
+    </message>
+    <message>
+        <source>Kill the selected node</source>
+        <translation>杀死所选节点</translation>
+    </message>
+    <message>
+        <source>Select a node first.</source>
+        <translation>请先选择一个节点。</translation>
+    </message>
+    <message>
+        <source>Kill leader</source>
+        <translation>杀死领导者</translation>
+    </message>
+    <message>
+        <source>Command: %1</source>
+        <translation>命令：%1</translation>
+    </message>
+    <message>
+        <source>Partition</source>
+        <translation>分区</translation>
+    </message>
+    <message>
+        <source>Drag a line between nodes</source>
+        <translation>在节点之间拖出一条线</translation>
+    </message>
+    <message>
+        <source>Draw a partition</source>
+        <translation>划出网络分区</translation>
+    </message>
+    <message>
+        <source>Isolate the leader</source>
+        <translation>隔离领导者</translation>
+    </message>
+    <message>
+        <source>Isolate a follower</source>
+        <translation>隔离一个跟随者</translation>
+    </message>
+    <message>
+        <source>Heal all links</source>
+        <translation>修复所有链路</translation>
+    </message>
+    <message>
+        <source>Heal all</source>
+        <translation>全部修复</translation>
+    </message>
+    <message>
+        <source>Remove all network and disk faults, and bring back every node</source>
+        <translation>清除所有网络和磁盘故障，并让所有节点恢复运行</translation>
+    </message>
+    <message>
+        <source>Remove all network and disk faults</source>
+        <translation>清除所有网络和磁盘故障</translation>
+    </message>
+</context>
+<context>
     <name>StageLabel</name>
     <message>
         <source>Replay of step %1</source>
@@ -18389,24 +17996,8 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>没有打开集群</translation>
     </message>
     <message>
-        <source>Try again</source>
-        <translation>重试</translation>
-    </message>
-    <message>
-        <source>New five-node cluster</source>
-        <translation>新建五节点集群</translation>
-    </message>
-    <message>
-        <source>Open…</source>
-        <translation>打开…</translation>
-    </message>
-    <message>
         <source>The cluster could not be opened</source>
         <translation>无法打开集群</translation>
-    </message>
-    <message>
-        <source>Open a cluster, a recording, a WAL or a running etcd (Ctrl+O)</source>
-        <translation>打开集群、录像、WAL 或运行中的 etcd（Ctrl+O）</translation>
     </message>
     <message>
         <source>Opening failed</source>
@@ -18526,16 +18117,8 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>慢放</translation>
     </message>
     <message>
-        <source>Replay this step at 1/10 speed. The cluster keeps running. (S)</source>
-        <translation>以 1/10 速度重放这一步。集群照常运行。（S）</translation>
-    </message>
-    <message>
         <source>→ or Page Down (works with clickers)</source>
         <translation>→ 或 Page ↓，翻页笔也可以用</translation>
-    </message>
-    <message>
-        <source>Go back one step and rewind the cluster view to that moment (← or Page Up)</source>
-        <translation>后退一步，集群视图也回到那一刻（← 或 Page ↑）</translation>
     </message>
     <message>
         <source>Queued</source>
@@ -19134,18 +18717,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>Copy path</source>
         <translation>复制路径</translation>
     </message>
-    <message>
-        <source>Quit without saving a submission?</source>
-        <translation>不保存作业就退出吗？</translation>
-    </message>
-    <message>
-        <source>You have points that no saved submission includes. The attempt will end, and is kept as %1</source>
-        <translation>有些得分还没有保存到作业里。退出后本次尝试将结束，并保留在 %1</translation>
-    </message>
-    <message>
-        <source>Quit</source>
-        <translation>退出</translation>
-    </message>
 </context>
 <context>
     <name>SubmissionPanel</name>
@@ -19156,10 +18727,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>← Back to Grades</source>
         <translation>← 返回成绩表</translation>
-    </message>
-    <message>
-        <source>Return to the table (Backspace)</source>
-        <translation>返回成绩表（Backspace）</translation>
     </message>
     <message numerus="yes">
         <source>Submission · %1 of %n points</source>
@@ -19182,6 +18749,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>Go to the start of the attempt</source>
         <translation>跳到练习开始处</translation>
+    </message>
+    <message>
+        <source>Return to the table</source>
+        <translation>返回成绩表</translation>
     </message>
 </context>
 <context>
@@ -19515,6 +19086,105 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
 </context>
 <context>
+    <name>TimeCommands</name>
+    <message>
+        <source>There is nothing earlier.</source>
+        <translation>没有更早的内容了。</translation>
+    </message>
+    <message>
+        <source>This is the latest moment.</source>
+        <translation>已经是最新的时刻。</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>时间</translation>
+    </message>
+    <message>
+        <source>Pause or run</source>
+        <translation>暂停或继续</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>后退</translation>
+    </message>
+    <message>
+        <source>Go back to the previous caption</source>
+        <translation>回到上一条字幕</translation>
+    </message>
+    <message>
+        <source>Next caption</source>
+        <translation>下一条字幕</translation>
+    </message>
+    <message>
+        <source>Step</source>
+        <translation>单步</translation>
+    </message>
+    <message>
+        <source>Advance the cluster to the next event. With Shift, stop at heartbeats too.</source>
+        <translation>把集群推进到下一个事件。按住 Shift 时，遇到心跳也会停下。</translation>
+    </message>
+    <message>
+        <source>Go to the next caption (→)</source>
+        <translation>跳到下一条字幕（→）</translation>
+    </message>
+    <message>
+        <source>Replay slowly</source>
+        <translation>慢放</translation>
+    </message>
+    <message>
+        <source>There is nothing to replay yet.</source>
+        <translation>还没有可以回放的内容。</translation>
+    </message>
+    <message>
+        <source>Previous event</source>
+        <translation>到上一个事件</translation>
+    </message>
+    <message>
+        <source>Previous message</source>
+        <translation>上一条消息</translation>
+    </message>
+    <message>
+        <source>Next message</source>
+        <translation>下一条消息</translation>
+    </message>
+    <message>
+        <source>Slower</source>
+        <translation>更慢</translation>
+    </message>
+    <message>
+        <source>This is the lowest speed.</source>
+        <translation>已经是最低速度。</translation>
+    </message>
+    <message>
+        <source>Faster</source>
+        <translation>更快</translation>
+    </message>
+    <message>
+        <source>This is the highest speed.</source>
+        <translation>已经是最高速度。</translation>
+    </message>
+    <message>
+        <source>Auto speed</source>
+        <translation>自动调速</translation>
+    </message>
+    <message>
+        <source>Go to now</source>
+        <translation>回到现在</translation>
+    </message>
+    <message>
+        <source>Return to the present</source>
+        <translation>回到现在</translation>
+    </message>
+    <message>
+        <source>live present</source>
+        <translation>实时 现在</translation>
+    </message>
+    <message>
+        <source>Add a bookmark</source>
+        <translation>添加书签</translation>
+    </message>
+</context>
+<context>
     <name>Timeline</name>
     <message>
         <source>By index</source>
@@ -19549,10 +19219,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>单步</translation>
     </message>
     <message>
-        <source>Advance the cluster to the next event. With Shift, stop at heartbeats too.</source>
-        <translation>把集群推进到下一个事件。按住 Shift 时，遇到心跳也会停下。</translation>
-    </message>
-    <message>
         <source>‹ Back</source>
         <translation>‹ 后退</translation>
     </message>
@@ -19561,40 +19227,12 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>后退</translation>
     </message>
     <message>
-        <source>Go back to the previous caption (←)</source>
-        <translation>回到上一条字幕（←）</translation>
-    </message>
-    <message>
         <source>Step ›</source>
         <translation>单步 ›</translation>
     </message>
     <message>
-        <source>Go to now</source>
-        <translation>回到现在</translation>
-    </message>
-    <message>
-        <source>Return to the present (L)</source>
-        <translation>回到现在（L）</translation>
-    </message>
-    <message>
-        <source>Events</source>
-        <translation>事件</translation>
-    </message>
-    <message>
-        <source>What happened (E)</source>
-        <translation>发生了什么（E）</translation>
-    </message>
-    <message>
         <source>Lanes</source>
         <translation>泳道</translation>
-    </message>
-    <message>
-        <source>Show a lane for each node (D)</source>
-        <translation>为每个节点显示一条泳道（D）</translation>
-    </message>
-    <message>
-        <source>Go to the next caption (→)</source>
-        <translation>跳到下一条字幕（→）</translation>
     </message>
     <message>
         <source>Restart nodes to rewind again</source>
@@ -20498,14 +20136,42 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
 </context>
 <context>
-    <name>ViewMenu</name>
+    <name>ViewCommands</name>
+    <message>
+        <source>Window</source>
+        <translation>窗口</translation>
+    </message>
     <message>
         <source>View</source>
         <translation>视图</translation>
     </message>
     <message>
-        <source>Messages</source>
-        <translation>消息</translation>
+        <source>Tab</source>
+        <translation>标签页</translation>
+    </message>
+    <message>
+        <source>Next view</source>
+        <translation>下一个视图</translation>
+    </message>
+    <message>
+        <source>Previous view</source>
+        <translation>上一个视图</translation>
+    </message>
+    <message>
+        <source>Select a node</source>
+        <translation>选择节点</translation>
+    </message>
+    <message>
+        <source>Select %1</source>
+        <translation>选择 %1</translation>
+    </message>
+    <message>
+        <source>Explain the selection</source>
+        <translation>为什么会这样？</translation>
+    </message>
+    <message>
+        <source>Filter messages</source>
+        <translation>筛选消息</translation>
     </message>
     <message>
         <source>Only votes, entries and rejections</source>
@@ -20548,16 +20214,60 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>隐藏面板</translation>
     </message>
     <message>
-        <source>Night theme</source>
-        <translation>夜间主题</translation>
+        <source>Faults</source>
+        <translation>故障</translation>
     </message>
     <message>
-        <source>Projector theme</source>
-        <translation>投影主题</translation>
+        <source>Set the faults of links and disks, the pace and the load</source>
+        <translation>设置链路和磁盘故障、节奏和负载</translation>
     </message>
     <message>
-        <source>Reduce motion</source>
-        <translation>减少动画</translation>
+        <source>controls pace links disks load chaos</source>
+        <translation>控制 节奏 链路 磁盘 负载 混沌</translation>
+    </message>
+    <message>
+        <source>Inspect</source>
+        <translation>检查</translation>
+    </message>
+    <message>
+        <source>Open the inspector</source>
+        <translation>打开检查器</translation>
+    </message>
+    <message>
+        <source>Inspector</source>
+        <translation>检查器</translation>
+    </message>
+    <message>
+        <source>Expand the inspector</source>
+        <translation>放大检查器</translation>
+    </message>
+    <message>
+        <source>Show two tabs side by side</source>
+        <translation>并排显示两个标签页</translation>
+    </message>
+    <message>
+        <source>Previous or next tab</source>
+        <translation>上一个、下一个标签页</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>事件</translation>
+    </message>
+    <message>
+        <source>What happened</source>
+        <translation>发生了什么</translation>
+    </message>
+    <message>
+        <source>Timeline lanes</source>
+        <translation>时间线的泳道</translation>
+    </message>
+    <message>
+        <source>Show a lane for each node</source>
+        <translation>为每个节点显示一条泳道</translation>
+    </message>
+    <message>
+        <source>Leave a field, cancel a tool or clear the selection</source>
+        <translation>退出输入框或工具，或取消选择</translation>
     </message>
 </context>
 <context>
@@ -21849,6 +21559,18 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <source>Go to index</source>
         <translation>跳转到索引</translation>
     </message>
+    <message>
+        <source>WAL</source>
+        <translation>WAL</translation>
+    </message>
+    <message>
+        <source>Filter records</source>
+        <translation>筛选记录</translation>
+    </message>
+    <message>
+        <source>Go to an index…</source>
+        <translation>转到索引…</translation>
+    </message>
 </context>
 <context>
     <name>WatchPools</name>
@@ -22719,6 +22441,109 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
 </context>
 <context>
+    <name>Workspaces</name>
+    <message>
+        <source>Workspaces</source>
+        <translation>工作区</translation>
+    </message>
+    <message>
+        <source>Cluster, Keys or WAL</source>
+        <translation>集群、键或 WAL</translation>
+    </message>
+    <message>
+        <source>Cluster workspace</source>
+        <translation>集群工作区</translation>
+    </message>
+    <message>
+        <source>Keys workspace</source>
+        <translation>键工作区</translation>
+    </message>
+    <message>
+        <source>WAL workspace</source>
+        <translation>WAL 工作区</translation>
+    </message>
+    <message>
+        <source>Keys</source>
+        <translation>键</translation>
+    </message>
+    <message>
+        <source>New key…</source>
+        <translation>新建键…</translation>
+    </message>
+    <message>
+        <source>put create add</source>
+        <translation>put 写入 创建 添加</translation>
+    </message>
+    <message>
+        <source>Edit the selected key</source>
+        <translation>编辑选中的键</translation>
+    </message>
+    <message>
+        <source>change value</source>
+        <translation>修改 值</translation>
+    </message>
+    <message>
+        <source>Delete the selected keys…</source>
+        <translation>删除选中的键…</translation>
+    </message>
+    <message>
+        <source>remove prefix</source>
+        <translation>移除 前缀</translation>
+    </message>
+    <message>
+        <source>Import keys…</source>
+        <translation>导入键…</translation>
+    </message>
+    <message>
+        <source>load file JSON</source>
+        <translation>加载 文件 JSON</translation>
+    </message>
+    <message>
+        <source>Export keys…</source>
+        <translation>导出键…</translation>
+    </message>
+    <message>
+        <source>save file JSON YAML</source>
+        <translation>保存 文件 JSON YAML</translation>
+    </message>
+    <message>
+        <source>Copy keys…</source>
+        <translation>复制键…</translation>
+    </message>
+    <message>
+        <source>duplicate prefix</source>
+        <translation>拷贝 前缀</translation>
+    </message>
+    <message>
+        <source>Move keys…</source>
+        <translation>移动键…</translation>
+    </message>
+    <message>
+        <source>rename prefix</source>
+        <translation>重命名 改名 前缀</translation>
+    </message>
+    <message>
+        <source>Restore keys…</source>
+        <translation>恢复键…</translation>
+    </message>
+    <message>
+        <source>recover deleted undelete undo backup</source>
+        <translation>找回 误删 已删除 撤销 备份</translation>
+    </message>
+    <message>
+        <source>Return from a cross-link</source>
+        <translation>从交叉链接返回</translation>
+    </message>
+    <message>
+        <source>Next pane</source>
+        <translation>下一个窗格</translation>
+    </message>
+    <message>
+        <source>To import keys, first go to a cluster that you can write to.</source>
+        <translation>要导入键，请先切换到一个可写的集群。</translation>
+    </message>
+</context>
+<context>
     <name>WriteButton</name>
     <message>
         <source>This connection is read-only. You can allow writes from the menu.</source>
@@ -23224,18 +23049,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>Heal %1 – %2</source>
         <translation>修复 %1 – %2</translation>
-    </message>
-    <message>
-        <source>Heal all links</source>
-        <translation>修复所有链路</translation>
-    </message>
-    <message>
-        <source>Add a node</source>
-        <translation>添加一个节点</translation>
-    </message>
-    <message>
-        <source>Add a learner</source>
-        <translation>添加学习者</translation>
     </message>
     <message>
         <source>Pace: classroom</source>
@@ -24075,13 +23888,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
 </context>
 <context>
-    <name>raftarium::gui::LessonCluster</name>
-    <message>
-        <source>Shutting down the lesson’s cluster</source>
-        <translation>正在关闭课程的集群</translation>
-    </message>
-</context>
-<context>
     <name>raftarium::gui::LessonCopy</name>
     <message>
         <source>No lesson is open.</source>
@@ -24457,16 +24263,12 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>正在复制 %1</translation>
     </message>
     <message>
-        <source>This session is too long to keep in full, so the earliest events are no longer available.</source>
-        <translation>本次会话太长，无法完整保留，最早的事件已无法查看。</translation>
-    </message>
-    <message>
-        <source>The earliest events are no longer available: %1</source>
-        <translation>最早的事件已无法查看：%1</translation>
-    </message>
-    <message>
         <source>Connecting to %1</source>
         <translation>正在连接 %1</translation>
+    </message>
+    <message>
+        <source>Opening failed: %1</source>
+        <translation>打开失败：%1</translation>
     </message>
 </context>
 <context>
@@ -24612,6 +24414,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>This is an earlier moment. Click the stage to return.</source>
         <translation>这是较早的时刻。点击舞台即可返回。</translation>
+    </message>
+    <message>
+        <source>Only some of your earlier moves could be repeated. The puzzle may have changed.</source>
+        <translation>之前的步骤只恢复了一部分，谜题可能已被修改。</translation>
     </message>
 </context>
 <context>
@@ -24992,6 +24798,17 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     </message>
 </context>
 <context>
+    <name>raftarium::gui::SessionSlot</name>
+    <message>
+        <source>This session is too long to keep in full, so the earliest events are no longer available.</source>
+        <translation>本次会话太长，无法完整保留，最早的事件已无法查看。</translation>
+    </message>
+    <message>
+        <source>The earliest events are no longer available: %1</source>
+        <translation>最早的事件已无法查看：%1</translation>
+    </message>
+</context>
+<context>
     <name>raftarium::gui::SpaceTimeItem</name>
     <message>
         <source>%1, %2</source>
@@ -25063,6 +24880,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>A lock’s client stays with its node.</source>
         <translation>锁的客户端不能换节点。</translation>
+    </message>
+    <message>
+        <source>There are no clients.</source>
+        <translation>现在没有客户端。</translation>
     </message>
 </context>
 <context>
@@ -25249,10 +25070,6 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
         <translation>没有发生任何事件，这一步到达时间上限后结束。按住 Shift，遇到心跳也会停下。</translation>
     </message>
     <message>
-        <source>Another program’s request is waiting for the paused cluster. Programs such as etcdctl may time out.</source>
-        <translation>另一个程序的请求正在等待已暂停的集群。etcdctl 等程序可能会超时。</translation>
-    </message>
-    <message>
         <source>Only the view is paused. This cluster follows real time, so it keeps running.</source>
         <translation>只有画面暂停了。这个集群按真实时间运行，不会停下。</translation>
     </message>
@@ -25263,6 +25080,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>Only the view is paused. The cluster has to keep pace with a second cluster.</source>
         <translation>只有画面暂停了。这个集群要与另一个集群保持同步，不会停下。</translation>
+    </message>
+    <message>
+        <source>A request from the Console or another program is waiting for the paused cluster, and may time out.</source>
+        <translation>控制台或其他程序的请求正在等待暂停中的集群，可能会超时。</translation>
     </message>
 </context>
 <context>
@@ -25848,6 +25669,25 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>client %1</source>
         <translation>客户端 %1</translation>
+    </message>
+</context>
+<context>
+    <name>raftarium::gui::WindowContent</name>
+    <message>
+        <source>Your attempt at the exercise will end, and you can’t continue it later. Its recording is kept as %1</source>
+        <translation>这次练习将结束，以后无法继续。录像保存在 %1</translation>
+    </message>
+    <message>
+        <source>Your copy of the lesson’s cluster will be deleted.</source>
+        <translation>课程集群的副本将被删除。</translation>
+    </message>
+    <message>
+        <source>The cluster %1 will close. Its keys are kept, but its faults, clients and timeline are not.</source>
+        <translation>集群 %1 将关闭。键会保留，但故障、客户端和时间线不会保留。</translation>
+    </message>
+    <message>
+        <source>To keep them, cancel and choose “Save situation…” in that cluster’s menu.</source>
+        <translation>如需保留，请取消，然后在该集群的菜单中选择“保存局面…”。</translation>
     </message>
 </context>
 <context>

@@ -53,32 +53,31 @@ protected:
         home.create.nodes = 1;
         home.create.pace = control::PacePreset::etcd;
         home.firstWrites = false;
-        m_session = std::make_unique<Session>(clock);
+        m_freeSession = std::make_unique<Session>(clock);
+        m_content = std::make_unique<WindowContent>(*m_freeSession, clock, home);
+        m_session = &m_content->visit().session;
         m_opener = std::make_unique<ClusterOpener>();
-        m_link = std::make_unique<ClusterLink>(m_session.get());
-        m_window = std::make_unique<MainWindow>(m_session.get(), m_opener.get(), QSize(1500, 900));
+        m_window = std::make_unique<MainWindow>(*m_content, m_opener.get(), QSize(1500, 900));
         QVERIFY(m_window->window());
         test::useCheapFrames(*m_window->window());
         m_lessons = std::make_unique<LessonPlayer>(*m_session, clock, store());
         m_laboratory = std::make_unique<Laboratory>(*m_session, clock);
-        m_content = std::make_unique<WindowContent>(*m_link, home);
-        m_clusters = std::make_unique<LessonCluster>(*m_lessons, *m_laboratory, *m_content, *m_session);
-        m_copy = std::make_unique<LessonCopy>(*m_lessons, *m_session, *m_link, clock);
+        m_clusters = std::make_unique<LessonCluster>(*m_lessons, *m_laboratory, *m_content);
+        m_copy = std::make_unique<LessonCopy>(*m_lessons, *m_content);
         m_window->window()->setProperty("lessons", QVariant::fromValue(m_lessons.get()));
         m_window->window()->setProperty("lessonCopy", QVariant::fromValue(m_copy.get()));
         QVERIFY(QTest::qWaitForWindowExposed(m_window->window()));
     }
     void closeWindow() {
         if (!m_content) return;
-        m_content->replace(WindowContent::Kind::none);
+        m_content->close();
         m_window.reset();
         m_copy.reset();
         m_clusters.reset();
-        m_content.reset();
         m_laboratory.reset();
         m_lessons.reset();
-        m_link.reset();
-        m_session.reset();
+        m_content.reset();
+        m_freeSession.reset();
         qInstallMessageHandler(nullptr);
         QVERIFY2(qmlWarnings.isEmpty(), qPrintable(qmlWarnings.join(QLatin1Char('\n'))));
     }
@@ -120,13 +119,13 @@ protected:
 
     static inline QStringList qmlWarnings;
     QTemporaryDir m_directory;
-    std::unique_ptr<Session> m_session;
+    std::unique_ptr<Session> m_freeSession;
+    std::unique_ptr<WindowContent> m_content;
+    Session* m_session = nullptr;  // of the lesson
     std::unique_ptr<ClusterOpener> m_opener;
-    std::unique_ptr<ClusterLink> m_link;
     std::unique_ptr<MainWindow> m_window;
     std::unique_ptr<LessonPlayer> m_lessons;
     std::unique_ptr<Laboratory> m_laboratory;
-    std::unique_ptr<WindowContent> m_content;
     std::unique_ptr<LessonCluster> m_clusters;
     std::unique_ptr<LessonCopy> m_copy;
 };

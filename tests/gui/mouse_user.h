@@ -13,6 +13,7 @@
 #include "tests/gui/layout/window_faults.h"
 #include "tests/gui/scene.h"
 
+#include <QDir>
 #include <QTemporaryDir>
 #include <QTest>
 
@@ -30,14 +31,17 @@ public:
         auto options = gui::parseOptions(QStringList("raftarium") + arguments);
         if (!options.ok()) return false;
         options->size = QSize(1280, 720);
+        quit();
         m_app = std::make_unique<gui::Application>(*options, m_language);
         if (window() == nullptr) return false;
         useCheapFrames(*window());
         return m_app->open().ok() && QTest::qWaitForWindowExposed(window());
     }
-    ~MouseUser() {
-        if (m_app) (void)m_app->close();
+    ~MouseUser() { quit(); }
+    void quit() {
+        if (const auto app = std::move(m_app)) (void)app->close();
     }
+    QString path(const QString& name) const { return QDir(m_home.path()).filePath(name); }
 
     QQuickWindow* window() const { return m_app->window(); }
     gui::Session& session() const { return *window()->property("session").value<gui::Session*>(); }

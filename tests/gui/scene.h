@@ -30,6 +30,8 @@ inline void createLazyParts(const QObject& window) {
             if (QByteArray(each->metaObject()->className()).startsWith("LazyLoader_") &&
                 !each->property("active").toBool())
                 loaded = each->setProperty("active", true);
+            else if (each->property("holders").isValid() && each->property("item").isNull())
+                loaded = QMetaObject::invokeMethod(each, "load");
 }
 
 // Of WCAG 2: 1 (none) to 21.

@@ -8,11 +8,11 @@
 // that the storage views draw. --etcd, --mixed, --connected and --joined show only what is known of such a cluster.
 #include "gui/app/startup/options.h"
 #include "gui/app/window/frame_stats.h"
-#include "gui/app/window/window.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/session/models/state_json.h"
 #include "gui/session/models/text/language.h"
 #include "tests/bench/resident_memory.h"
+#include "tests/gui/session_window.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/observe/synthetic_evidence.h"
 #include "tests/observe/synthetic_storage.h"
@@ -134,7 +134,7 @@ int main(int argc, char** argv) {
         session.post({std::make_move_iterator(first), std::make_move_iterator(given)});
     };
     give();
-    const gui::MainWindow window(&session, &opener, options->size);
+    const gui::SessionWindow window(&session, &opener, options->size);
     if (!window.window()) return 1;
     if (measureS > 0) gui::Theme::instance()->setReducedMotion(reduceMotion);
     window.window()->setProperty("picture", options->view);

@@ -7,7 +7,6 @@
 #include "gui/session/models/text/language.h"
 #include "gui/teaching/browser/browser_state.h"
 #include "gui/teaching/browser/thumbnail_icons.h"
-#include "gui/teaching/laboratory/laboratory.h"
 #include "tests/gui/window_test.h"
 #include "tests/runner/test_class.h"
 
@@ -98,11 +97,11 @@ private slots:
             QTRY_VERIFY(!isOpen("openDialog"));
             QVERIFY(isOpen("welcomeScreen"));
         }
-        QCOMPARE(firstMenuEntry(), "Lessons…");
+        QCOMPARE(firstMenuEntry(), "Open…");
         m_session->startOffline("files", {m_folder->path()});
         QVERIFY(!isOpen("welcomeScreen"));
         QCOMPARE(clusterRequests.size(), 0);
-        QCOMPARE(firstMenuEntry(), "Open files…");
+        QCOMPARE(firstMenuEntry(), "Open…");
     }
 
     void keysMoveThroughTheCourse() {
@@ -119,9 +118,8 @@ private slots:
         }
         press(Qt::Key_End);
         QVERIFY(named("courseGrid")->property("contentY").toReal() > 1000);
-        const QSignalSpy exercises(named("guidedLists"), SIGNAL(exerciseRequested(QString)));
         press(Qt::Key_Return);
-        QCOMPARE("exercise/" + exercises.value(0).value(0).toString(), currentKey());
+        QCOMPARE("exercise/" + std::get<ExerciseTarget>(m_requested).source, currentKey());
     }
 
     void searchFindsAndStartsALesson() {
@@ -165,8 +163,6 @@ private slots:
 
     void paletteFindsTopics() {
         startWith(BrowserState::Stage);
-        Laboratory laboratory(*m_session, [this] { return m_now; });
-        window()->setProperty("laboratory", QVariant::fromValue(&laboratory));
         const auto run = [this](const char* query) {
             QTest::keyClick(window(), Qt::Key_K, Qt::ControlModifier);
             QTRY_VERIFY(isOpen("palette"));
@@ -174,17 +170,17 @@ private slots:
             press(Qt::Key_Return);
         };
         for (const auto& [query, name] :
-             {std::pair{"WAL", "write-ahead-log"}, {"租约", "leases"}, {"２.３", "leader-dies"}}) {
+             {std::pair{"预写日志", "write-ahead-log"}, {"租约", "leases"}, {"２.３", "leader-dies"}}) {
             run(query);
             QCOMPARE(m_lessons->name(), name);
             m_lessons->leave();
         }
         run("disruptive server");
-        QCOMPARE(laboratory.name(), "pre-vote");
-        laboratory.leave();
+        QCOMPARE(std::get<ScheduleTarget>(m_requested).source, "pre-vote");
+        run("WAL");  // an exact match comes first
+        QCOMPARE(m_window->shown()["tab"].toString(), "wal");
         run("ｅｘｅｒｃｉｓｅｓ");
         QVERIFY(isOpen("lessonBrowser") && currentKey().startsWith("exercise/"));
-        window()->setProperty("laboratory", QVariant::fromValue<Laboratory*>(nullptr));
     }
 
 private:
@@ -194,6 +190,10 @@ private:
     // Opens the window without a cluster, as the application does behind a start screen.
     void startWith(BrowserState::StartScreen screen) {
         open(settings(), false);
+        connect(m_opener.get(), &ClusterOpener::requested, this, [this](const OpenTarget& target) {
+            m_requested = target;
+            if (const auto* lesson = std::get_if<LessonTarget>(&target)) m_lessons->open(lesson->source, lesson->step);
+        });
         m_state = std::make_unique<BrowserState>(screen, settings());
         window()->setProperty("browserState", QVariant::fromValue(m_state.get()));
     }
@@ -213,6 +213,7 @@ private:
     }
     QString currentKey() const { return named("courseGrid")->property("currentKey").toString(); }
 
+    OpenTarget m_requested;
     std::optional<QTemporaryDir> m_folder;
     std::unique_ptr<BrowserState> m_state;
 };

@@ -3,12 +3,12 @@
 
 // The app in Simplified Chinese: each text has a translation with the same places for values, typeset in one way, and
 // it fits wherever the English one does.
-#include "gui/app/window/window.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/session/models/text/language.h"
 #include "gui/session/models/text/say.h"
 #include "tests/gui/fake_cluster.h"
 #include "tests/gui/scene.h"
+#include "tests/gui/session_window.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
@@ -189,7 +189,7 @@ void TestChinese::textsFitWhereEnglishDoes() {
     const observe::TimeNs now = model.startNs + 10'500'000'000;
     Session session([now] { return now; });
     ClusterOpener opener;
-    MainWindow window(&session, &opener, QSize(1280, 800));
+    SessionWindow window(&session, &opener, QSize(1280, 800));
     QVERIFY(window.window());
     QVERIFY(QTest::qWaitForWindowExposed(window.window()));
     for (const char* pane : {"controlsShown", "inspectorShown", "feedShown"})

@@ -4,10 +4,10 @@
 // One write under all its names: message, log entry, WAL record, revision, watch event; from any to any.
 #include "cluster/base/clock.h"
 #include "gui/app/content/cluster_link.h"
-#include "gui/app/window/window.h"
 #include "gui/session/models/app_watch_id.h"
 #include "gui/session/models/session.h"
 #include "tests/gui/scene.h"
+#include "tests/gui/session_window.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
 
@@ -122,7 +122,7 @@ void TestCrossLinks::onALivingCluster() {
     request.firstWrites = false;
     link.open(request);
     ClusterOpener opener;
-    const auto window = std::make_unique<MainWindow>(&session, &opener, QSize(1600, 1000));
+    const auto window = std::make_unique<SessionWindow>(&session, &opener, QSize(1600, 1000));
     QVERIFY(window->window());
     QTRY_VERIFY_WITH_TIMEOUT(!session.summary()->leaderName().isEmpty() && session.api()->reachable(), kWithinMs);
 

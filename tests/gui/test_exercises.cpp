@@ -44,32 +44,33 @@ struct App {
         request.firstWrites = false;
         return request;
     }
-    explicit App(const QString& settings)
-        : host(session, content, std::make_unique<QSettings>(settings, QSettings::IniFormat)) {
-        QObject::connect(&opening, &Opening::exerciseClusterRequested, &runner, &ExerciseRunner::follow);
+    explicit App(const QString& settings) : host(content, std::make_unique<QSettings>(settings, QSettings::IniFormat)) {
         window.window()->setProperty("exercises", QVariant::fromValue(&runner));
         window.window()->setProperty("grades", QVariant::fromValue(&book));
     }
     ~App() {
-        link.close();
+        content.visit().link.close();
         runner.shutDown();
     }
     QObject* named(const char* name) const { return window.window()->findChild<QObject*>(QLatin1String(name)); }
     bool shows(const char* name) const { return named(name) != nullptr && named(name)->property("visible").toBool(); }
-    bool isHome() const { return session.phase() == Session::Live && session.clusterName() == u"home"; }
+    bool isHome() const {
+        return content.mode() == WindowContent::FreePlay && freeSession.phase() == Session::Live &&
+               freeSession.clusterName() == u"home";
+    }
     bool isWorking() const { return runner.state() == ExerciseRunner::Working && session.controllable(); }
 
-    Session session{now};
+    Session freeSession{now};
+    WindowContent content{freeSession, now, home()};
+    Session& session = content.visit().session;
     ClusterOpener opener;
-    ClusterLink link{&session};
     LessonPlayer lessons{session, now};
     Laboratory laboratory{session, now};
-    WindowContent content{link, home()};
-    LessonCluster lessonCluster{lessons, laboratory, content, session};
+    LessonCluster lessonCluster{lessons, laboratory, content};
     ClusterVisit visit;
     ExerciseHost host;
-    Opening opening{{session, *session.settings(), opener, content, visit}, home(), nullptr};
-    MainWindow window{&session, &opener, QSize(1280, 720)};
+    Opening opening{{opener, content, visit, lessons, laboratory, host}, home(), nullptr};
+    MainWindow window{content, &opener, QSize(1280, 720)};
     ExerciseRunner& runner = host.runner();
     GradeBook& book = host.grades();
 };
@@ -148,8 +149,8 @@ void TestExercises::aStudentSolvesAndSubmits() {
     QTRY_COMPARE_WITH_TIMEOUT(runner.state(), ExerciseRunner::Passed, kWithinMs);
     QVERIFY(runner.unsaved() && m_app->shows("exerciseResult"));
     QVERIFY(!m_app->window.window()->close());  // the saved submission lacks the new points
-    QVERIFY(m_app->shows("exerciseQuitQuestion"));
-    QMetaObject::invokeMethod(m_app->named("exerciseQuitQuestion"), "close");
+    QVERIFY(m_app->shows("lossDialog"));
+    QMetaObject::invokeMethod(m_app->named("lossDialog"), "close");
     saver.save(file, false);
     QTRY_VERIFY(m_app->shows("replaceFile"));
     QCOMPARE(gradeOf(file).points(), 2);
@@ -305,7 +306,7 @@ void TestExercises::gradingCanFailOrBeCanceled() {
 
 void TestExercises::cancelingReturnsToTheBrowser() {
     QObject* const lists = m_app->named("guidedLists");
-    QVERIFY(QMetaObject::invokeMethod(lists, "openExercises"));
+    QVERIFY(QMetaObject::invokeMethod(lists, "run", Q_ARG(QString, "exercises")));
     const auto browserHasFocus = [this] { return m_app->named("lessonBrowser")->property("activeFocus").toBool(); };
     const auto press = [this](Qt::Key key) { QTest::keyClick(m_app->window.window(), key); };
     const auto cancelUntilBack = [&](int dialogs) {
@@ -316,9 +317,9 @@ void TestExercises::cancelingReturnsToTheBrowser() {
         }
         QTRY_VERIFY(browserHasFocus());
     };
-    QVERIFY(QMetaObject::invokeMethod(lists, "exerciseFileRequested"));
+    QVERIFY(QMetaObject::invokeMethod(m_app->named("lessonBrowser"), "exerciseFileRequested"));
     cancelUntilBack(1);
-    QVERIFY(QMetaObject::invokeMethod(lists, "submissionsRequested"));
+    QVERIFY(QMetaObject::invokeMethod(m_app->named("lessonBrowser"), "submissionsRequested"));
     cancelUntilBack(2);  // the file dialog and the empty grade book
     press(Qt::Key_Return);
     QVERIFY(m_app->runner.needsName());

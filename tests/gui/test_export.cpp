@@ -5,11 +5,11 @@
 // texts, a stretch of time, the recording.
 #include "cluster/base/clock.h"
 #include "cluster/observe/trace/trace_file.h"
-#include "gui/app/window/window.h"
 #include "gui/export/capture/exporter.h"
 #include "gui/export/capture/handout.h"
 #include "tests/gui/fake_cluster.h"
 #include "tests/gui/scene.h"
+#include "tests/gui/session_window.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
 
@@ -72,7 +72,7 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<Session> m_session;
     std::unique_ptr<ClusterOpener> m_opener;
-    std::unique_ptr<MainWindow> m_window;
+    std::unique_ptr<SessionWindow> m_window;
     std::unique_ptr<Exporter> m_exporter;
 };
 
@@ -80,7 +80,7 @@ void TestExport::init() {
     m_folder = std::make_unique<QTemporaryDir>();
     m_session = std::make_unique<Session>([] { return TimeNs{0}; });
     m_opener = std::make_unique<ClusterOpener>();
-    m_window = std::make_unique<MainWindow>(m_session.get(), m_opener.get(), QSize(1000, 700));
+    m_window = std::make_unique<SessionWindow>(m_session.get(), m_opener.get(), QSize(1000, 700));
     QVERIFY(m_window->window());
     QVERIFY(QTest::qWaitForWindowExposed(m_window->window()));
     m_session->startReplay(QStringLiteral("model"), testing::synthesize(m_model));

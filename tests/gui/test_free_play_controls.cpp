@@ -179,6 +179,7 @@ private slots:
         AWAIT_CARD("Alice", "done");
         QVERIFY(user.click("barKillLeader"));
         AWAIT(user.session().summary()->stoppedNodes() == 1);
+        user.window()->property("content").value<gui::WindowContent*>()->close();
         QMetaObject::invokeMethod(user.window()->property("opener").value<QObject*>(), "openSaved",
                                   Q_ARG(QString, "fast"));
         AWAIT_CAPTION("The cluster was reopened, which healed its faults");

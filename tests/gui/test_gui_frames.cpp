@@ -7,8 +7,8 @@
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/wal/wal.h"
 #include "gui/app/window/frame_stats.h"
-#include "gui/app/window/window.h"
 #include "gui/session/models/time/frame_pacing.h"
+#include "tests/gui/session_window.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
 
@@ -34,7 +34,7 @@ private slots:
     void aLargeLogStopsNoFrame();
 
 private:
-    static int framesIn(MainWindow& window, double seconds) {
+    static int framesIn(SessionWindow& window, double seconds) {
         const FrameStats stats(window.window());
         QTest::qWait(static_cast<int>(seconds * 1000));
         return QJsonDocument::fromJson(stats.toJson()).object()[QLatin1String("frames")].toInt();
@@ -62,7 +62,7 @@ void TestFrames::asOftenAsNeeded() {
         session.post(std::move(part));
     });
     feed.start(5);
-    MainWindow window(&session, &opener, QSize(1000, 700));
+    SessionWindow window(&session, &opener, QSize(1000, 700));
     QVERIFY(window.window());
     QVERIFY(QTest::qWaitForWindowExposed(window.window()));
     QTRY_VERIFY_WITH_TIMEOUT(!session.summary()->leaderName().isEmpty(), 60'000);
@@ -114,7 +114,7 @@ void TestFrames::aLargeLogStopsNoFrame() {
 
     Session session([] { return base::SystemClock().monotonicNow(); });
     ClusterOpener opener;
-    MainWindow window(&session, &opener, QSize(1400, 900));
+    SessionWindow window(&session, &opener, QSize(1400, 900));
     QVERIFY(window.window());
     QVERIFY(QTest::qWaitForWindowExposed(window.window()));
     window.window()->setProperty("workspace", "wal");

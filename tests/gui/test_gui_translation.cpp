@@ -6,7 +6,6 @@
 #include "cluster/base/clock.h"
 #include "gui/app/content/cluster_link.h"
 #include "gui/app/startup/options.h"
-#include "gui/app/window/window.h"
 #include "gui/session/models/node_process.h"
 #include "gui/session/models/settings.h"
 #include "gui/session/models/text/language.h"
@@ -17,6 +16,7 @@
 #include "tests/gui/current_test.h"
 #include "tests/gui/fake_cluster.h"
 #include "tests/gui/scene.h"
+#include "tests/gui/session_window.h"
 #include "tests/gui/text_walk.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/paths.h"
@@ -127,7 +127,7 @@ private:
     std::shared_ptr<testing::FakeCluster> m_cluster;
     std::unique_ptr<Session> m_session;
     std::unique_ptr<ClusterOpener> m_opener;
-    std::unique_ptr<MainWindow> m_window;
+    std::unique_ptr<SessionWindow> m_window;
 };
 
 void TestTranslation::initTestCase() {
@@ -144,7 +144,7 @@ void TestTranslation::init() {
     m_opener = std::make_unique<ClusterOpener>();
     m_cluster = std::make_shared<testing::FakeCluster>();
     if (currentTestIsOneOf({"everyPanelOfARealNode"})) return;  // opens a window on its own session
-    m_window = std::make_unique<MainWindow>(m_session.get(), m_opener.get(), QSize(1600, 1000));
+    m_window = std::make_unique<SessionWindow>(m_session.get(), m_opener.get(), QSize(1600, 1000));
     QVERIFY(m_window->window());
     QVERIFY(QTest::qWaitForWindowExposed(m_window->window()));
     openAll();
@@ -367,7 +367,7 @@ void TestTranslation::everyPanelOfARealNode() {
     qputenv("XDG_RUNTIME_DIR", m_folder.path().toUtf8());
     m_session = std::make_unique<Session>([] { return base::SystemClock().monotonicNow(); });
     ClusterLink link(m_session.get());
-    m_window = std::make_unique<MainWindow>(m_session.get(), m_opener.get(), QSize(1600, 1000));
+    m_window = std::make_unique<SessionWindow>(m_session.get(), m_opener.get(), QSize(1600, 1000));
     openAll();
     OpenRequest request;
     request.name = "walk";

@@ -54,24 +54,23 @@ private slots:
 };
 
 void TestKeyboard::sheetHasTheKeysOfTheWindow() {
-    createLazyParts(*window());
     QSet<QString> there, listed;
     for (const QObject* one : window()->findChildren<QObject*>()) {
-        // The keys of a menu are printed on its entries; those of a popup work only in it.
-        const QObject* parent = one->parent();
-        if (!one->inherits("QQuickShortcut") || (parent && parent->inherits("QQuickMenuItem"))) continue;
+        if (!one->inherits("QQuickShortcut") || !one->property("enabled").toBool()) continue;
         for (const QString& sequence : sequencesOf(one)) there.insert(sequence);
     }
-    for (const QVariant& group : named("keySheet")->property("groups").value<QJSValue>().toVariant().toList())
-        for (const QVariant& row : group.toMap()[QStringLiteral("keys")].toList())
-            for (const QVariant& sequence : row.toList().mid(2)) listed.insert(portable(sequence));
-    // Those of a lesson's caption and questions are there while one is open.
-    const QSet<QString> ofLessons{QStringLiteral("A"),    QStringLiteral("B"),     QStringLiteral("C"),
-                                  QStringLiteral("D"),    QStringLiteral("Down"),  QStringLiteral("Up"),
-                                  QStringLiteral("PgUp"), QStringLiteral("PgDown")};
-    // The Keys and WAL workspaces create theirs when they are first shown.
-    const QSet<QString> ofWorkspaces{"Ctrl+F", "Ctrl+G", "F7", "Shift+F7", "Backspace"};
-    const QSet<QString> missing = there - listed, dead = listed - there - ofLessons - ofWorkspaces;
+    QTest::keyClick(window(), Qt::Key_Question);
+    for (const QVariant& column : named("keySheet")->property("columns").value<QJSValue>().toVariant().toList())
+        for (const QVariant& group : column.toList())
+            for (const QVariant& row : group.toMap()["rows"].toList())
+                for (const QVariant& sequence : row.toMap()["keys"].toList()) listed.insert(portable(sequence));
+    // These keys have been released, so they must stay.
+    for (const QString& key : QString("Space Left Right PgUp PgDown S Shift+Left Shift+Right [ ] L M 1 5 Shift+W "
+                                      "Shift+R Shift+T K W P H V Shift+V F G C I X E D Ctrl+1 Ctrl+2 Ctrl+3 T R Ctrl++ "
+                                      "Ctrl+= Ctrl+- Ctrl+0 Escape Ctrl+K Ctrl+O F1 Shift+F1 F5 ? Ctrl+Q")
+                                  .split(' '))
+        QVERIFY2(there.contains(portable(key)), qPrintable(key));
+    const QSet<QString> missing = there - listed, dead = listed - there;
     QVERIFY2(missing.isEmpty(), qPrintable(QStringList(missing.values()).join(QLatin1Char(' '))));
     QVERIFY2(dead.isEmpty(), qPrintable(QStringList(dead.values()).join(QLatin1Char(' '))));
 }

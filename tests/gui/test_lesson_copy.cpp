@@ -72,7 +72,7 @@ private slots:
         QCOMPARE(student.join(), 200);
 
         click("tryItYourself");
-        Session* const copy = m_copy->session();
+        Session* const copy = m_content->session();
         QVERIFY(copy && item("backToLesson") && !item("lessonChoiceA") && !item("lessonNext"));
         QVERIFY(shown("copyNote").contains("step 2") && shown("copyNote").contains("new election"));
         QTRY_VERIFY_WITH_TIMEOUT(copy->controllable() && holds(*copy, "leader != '' and exists(leader, 'x')"),
@@ -94,7 +94,7 @@ private slots:
         QCOMPARE(m_session->time()->clock()->timerNow(), pausedNs);
         QCOMPARE(m_session->views()->view(), "logs");
 
-        click("backToLesson");
+        returnToLesson();
         QVERIFY(!QFileInfo::exists(QString::fromStdString(status.spec.directory)));
         QVERIFY(m_lessons->state() == LessonPlayer::Asking && item("lessonChoiceA") && !pane("inspectorShown"));
         QCOMPARE(m_session->views()->view(), "logs");
@@ -119,7 +119,7 @@ private slots:
         QVERIFY(holds(*m_session, same.c_str()));
 
         click("tryItYourself");
-        Session& copy = *m_copy->session();
+        Session& copy = *m_content->session();
         QTRY_VERIFY_WITH_TIMEOUT(copy.controllable() && holds(copy, same.c_str()), kWithinMs);
         QVERIFY(copy.time()->clusterPaused() && copy.actions()->cluster()->clock()->isInLockstep());
         QVERIFY(!shown("copyNote").contains("new election"));
@@ -130,7 +130,7 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(holds(copy, "calm and term == 2 and value(n2, 'x') == '2'"), kWithinMs);
         QVERIFY(holds(copy, "version(n2, 'x') == 2"));
 
-        click("backToLesson");
+        returnToLesson();
         QVERIFY(m_lessons->state() == LessonPlayer::Reading && holds(*m_session, same.c_str()));
     }
 
@@ -140,7 +140,7 @@ private slots:
             "  - {do: [put x 1], hold: timers, wait: calm, say: One}\n");
         QVERIFY(reaches(LessonPlayer::Reading));
         click("tryItYourself");
-        Session& copy = *m_copy->session();
+        Session& copy = *m_content->session();
         QTRY_VERIFY_WITH_TIMEOUT(copy.controllable() && holds(copy, "leader == n1 and revision == 2"), kWithinMs);
         copy.player()->seek(copy.player()->edgeNs() - base::kSecond / 4);
         QTRY_VERIFY_WITH_TIMEOUT(copy.rewind()->continuesFromHere(), kWithinMs);
@@ -155,7 +155,7 @@ private slots:
         QVERIFY(reaches(LessonPlayer::Reading));
         m_session->time()->togglePause();
         m_copy->open();
-        Session& copy = *m_copy->session();
+        Session& copy = *m_content->session();
         QTRY_VERIFY_WITH_TIMEOUT(copy.controllable() && holds(copy, "leader != ''"), kWithinMs);
         QVERIFY(copy.actions()->cluster()->status().spec.lacksRule() && shown("copyNote").contains("still disabled"));
 
@@ -177,7 +177,7 @@ private slots:
         openLesson("cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm, say: One}\n");
         QVERIFY(!m_copy->whyNot().isEmpty());
         m_copy->open();
-        QVERIFY2(!m_copy->session(), "the lesson is still preparing");
+        QVERIFY2(m_content->mode() != WindowContent::LessonCopy, "the lesson is still preparing");
         QVERIFY(reaches(LessonPlayer::Reading));
         const QString directory = QString::fromStdString(control::clusterDirectory("lesson-test-copy"));
         m_copy->open();
@@ -185,7 +185,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(directory) && m_lessons->active());
 
         m_copy->open();
-        QTRY_VERIFY_WITH_TIMEOUT(m_copy->session()->controllable(), kWithinMs);
+        QTRY_VERIFY_WITH_TIMEOUT(m_content->session()->controllable(), kWithinMs);
         // A crash leaves the same files, which no process has locked.
         const std::string abandoned = control::clusterDirectory("abandoned");
         QVERIFY(control::createCluster({.name = "abandoned", .nodes = 1}).ok());
@@ -193,11 +193,16 @@ private slots:
         control::ScratchCopy::deleteAbandoned();
         QVERIFY(!QFileInfo::exists(QString::fromStdString(abandoned)) && QFileInfo::exists(directory));
 
-        m_content->replace(WindowContent::Kind::none);  // as when the app quits or opens something else
-        QVERIFY(!m_copy->session() && control::listClusters()->empty());
+        m_content->close();  // as when the app quits or opens something else
+        QVERIFY(m_content->mode() != WindowContent::LessonCopy && control::listClusters()->empty());
     }
 
 private:
+    void returnToLesson() {
+        click("backToLesson");
+        QObject* const question = m_window->window()->findChild<QObject*>("lossDialog");
+        QVERIFY(question->property("visible").toBool() && QMetaObject::invokeMethod(question, "accept"));
+    }
     static QByteArray schedule() {
         return "cluster: {nodes: 3, pace: etcd, without: one-vote-a-term}\nsteps:\n"
                "  - {do: [play two-leaders 1], say: One}\n  - {do: [play two-leaders 1 --with-rule], say: Two}\n";

@@ -185,7 +185,7 @@ void TestLessonPlayer::byKeyboardAlone() {
     QCOMPARE(scoreText(answers), QStringLiteral("1 of 2 correct · 1 not answered"));
 
     m_lessons->leave();
-    QTRY_COMPARE_WITH_TIMEOUT(m_session->clusterName(), QStringLiteral("home"), kWithinMs);
+    QTRY_COMPARE_WITH_TIMEOUT(m_content->session()->clusterName(), QStringLiteral("home"), kWithinMs);
     QVERIFY(!QFileInfo::exists(m_directory.filePath(QStringLiteral("raftarium/clusters/lesson-short"))));
     QVERIFY2(pane("controlsShown") && !pane("inspectorShown"), "the window is as before");
     QCOMPARE(m_window->window()->property("picture").toInt(), 0);

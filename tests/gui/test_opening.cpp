@@ -147,21 +147,21 @@ void TestOpening::aPathIsListedWhileItIsTyped() {
 
 void TestOpening::whatIsFoundIsHandedOn() {
     ClusterOpener opener;
-    QSignalSpy recording(&opener, &ClusterOpener::recordingAsked), files(&opener, &ClusterOpener::filesRequested);
+    QList<OpenTarget> targets;
+    connect(&opener, &ClusterOpener::requested, this, [&](const OpenTarget& target) { targets << target; });
     QSignalSpy unknown(&opener, &ClusterOpener::unknownFound);
-    QSignalSpy folder(&opener, &ClusterOpener::folderAsked), saved(&opener, &ClusterOpener::savedAsked);
     opener.openPath("file://" + m_folder.filePath("lecture"));
-    QTRY_COMPARE(recording.count(), 1);
+    QTRY_VERIFY(targets.size() == 1 && std::holds_alternative<RecordingTarget>(targets.back()));
     opener.openPath(m_folder.filePath("etcd"));
-    QTRY_COMPARE(files.count(), 1);
+    QTRY_VERIFY(targets.size() == 2 && std::holds_alternative<FilesTarget>(targets.back()));
     opener.openPath(m_folder.filePath("all.backup"));
-    QTRY_COMPARE(files.count(), 2);
+    QTRY_VERIFY(targets.size() == 3 && std::holds_alternative<FilesTarget>(targets.back()));
     opener.openPath(m_folder.filePath("old"));
-    QTRY_COMPARE(folder.count(), 1);
+    QTRY_VERIFY(targets.size() == 4 && std::holds_alternative<CopyTarget>(targets.back()));
     write("data/raftarium/clusters/demo/cluster.json", "{}");
     opener.openPath(m_folder.filePath("data/raftarium/clusters/demo"));
-    QTRY_COMPARE(saved.count(), 1);
-    QCOMPARE(saved[0][0].toString(), QStringLiteral("demo"));
+    QTRY_VERIFY(targets.size() == 5 && std::holds_alternative<OpenRequest>(targets.back()));
+    QCOMPARE(std::get<OpenRequest>(targets.back()).name, "demo");
     QVERIFY(opener.error().isEmpty());
     opener.openPath(m_folder.filePath("notes.txt"));
     QTRY_COMPARE(unknown.count(), 1);

@@ -6,13 +6,13 @@
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/wal/wal.h"
 #include "cluster/telemetry/old_summaries.h"
-#include "gui/app/window/window.h"
 #include "gui/panels/log/log_model.h"
 #include "gui/workspaces/wal/disk_moment.h"
 #include "gui/workspaces/wal/record_bytes.h"
 #include "gui/workspaces/wal/state_plot.h"
 #include "gui/workspaces/wal/wal_model.h"
 #include "gui/workspaces/wal/workspace/record_list.h"
+#include "tests/gui/session_window.h"
 #include "tests/runner/test_class.h"
 
 #include <QAbstractItemModelTester>
@@ -216,7 +216,7 @@ private slots:
         WrittenLog(folder.path()).put(3, 1);
         Session session([] { return observe::TimeNs(0); });
         ClusterOpener opener;
-        const MainWindow window(&session, &opener, QSize(1600, 1000));
+        const SessionWindow window(&session, &opener, QSize(1600, 1000));
         QVERIFY(window.window());
         session.startOffline(QStringLiteral("member"), {folder.path()});
         QCOMPARE(window.shown()[QLatin1String("workspace")].toString(), QStringLiteral("wal"));

@@ -121,7 +121,7 @@ void TestWorkspaces::switchingKeepsStateAndSilencesTheStage() {
 void TestWorkspaces::linksLeadToOtherWorkspacesAndBack() {
     open();
     auto* const navigator = window()->findChild<WorkspaceNavigator*>();
-    navigator->show("keys");
+    navigator->show(WorkspaceNavigator::Keys);
     m_session->selection()->selectRevision(5);
     navigator->followLink(CrossLinks::WatchEvent);  // which is dashed
     QCOMPARE(workspace(), "keys");
@@ -147,34 +147,36 @@ void TestWorkspaces::filesReplaceTheClusterAndStayUnchanged() {
     open();
     const auto before = contentsBelow(path("dead cluster"));
     {
-        ClusterLink link(m_session.get());
         ClusterVisit visit;
-        WindowContent content(link, {});
-        const Opening opening({*m_session, *m_session->settings(), *m_opener, content, visit}, {}, nullptr);
+        WindowContent& content = m_window->content;
+        Session* const files = &content.visit().session;
+        Laboratory laboratory(*files, [this] { return m_now; });
+        ExerciseHost exercises(content, nullptr);
+        const Opening opening({*m_opener, content, visit, *m_lessons, laboratory, exercises}, {}, nullptr);
         m_opener->openPath(path("data"));
         QTRY_VERIFY(m_opener->error().contains(path("data")));
         QCOMPARE(m_session->phase(), Session::Live);
 
         m_opener->openPath(QUrl::fromLocalFile(path("dead cluster/m1/")).toString(QUrl::FullyEncoded));
-        QTRY_COMPARE(m_session->offline()->state(), OfflineSource::Loaded);
-        const QJsonObject state = QJsonDocument::fromJson(stateJson(*m_session, m_window->shown())).object();
+        QTRY_COMPARE(files->offline()->state(), OfflineSource::Loaded);
+        const QJsonObject state = QJsonDocument::fromJson(stateJson(*files, m_window->shown())).object();
         QCOMPARE(state["phase"].toString(), "offline");
         QCOMPARE(state["cluster"].toString(), "m1");
         QCOMPARE(state["revision"].toInt(), 6);
         QCOMPARE(state["workspace"].toString(), "cluster");  // because there is no database
-        QVERIFY(m_session->roster()->nodes().empty() && !m_session->controllable());
+        QVERIFY(files->roster()->nodes().empty() && !files->controllable());
         QVERIFY(named("accessBadge")->property("visible").toBool());
 
         m_opener->openPaths({path("dead cluster/m1"), path("dead cluster/m2")});
-        QTRY_VERIFY(m_session->offline()->postMortem());
+        QTRY_VERIFY(files->offline()->postMortem());
         QCOMPARE(workspace(), "cluster");
-        QCOMPARE(m_session->clusterName(), "dead cluster");
+        QCOMPARE(files->clusterName(), "dead cluster");
         QCOMPARE(m_opener->lately().front().title(), "m1, m2");
         QTRY_VERIFY(named("postMortem")->property("ready").toBool());
         press(Qt::Key_Down);
         press(Qt::Key_2, Qt::ControlModifier);
-        QCOMPARE(m_session->offline()->path(), path("dead cluster/m2"));
-        QTRY_COMPARE(m_session->offline()->revision(), 6.0);
+        QCOMPARE(files->offline()->path(), path("dead cluster/m2"));
+        QTRY_COMPARE(files->offline()->revision(), 6.0);
     }
     close();
     QVERIFY(contentsBelow(path("dead cluster")) == before);
@@ -185,7 +187,6 @@ void TestWorkspaces::aDeadMemberOpensOnItsPostMortem() {
     QVERIFY(QFile::remove(path("lost/member/wal/0000000000000000-0000000000000000.wal")));
     open();
     m_session->startOffline("lost", {path("lost")});
-    emit m_opener->done();
     QTRY_COMPARE(m_session->offline()->state(), OfflineSource::Failed);
     QCOMPARE(workspace(), "cluster");
     close();
@@ -197,7 +198,6 @@ void TestWorkspaces::aLostDatabaseOpensThePostMortem() {
     fixture::FakeMember{.log = log, .commit = last, .applied = last}.write(path("single").toStdString());
     open();
     m_session->startOffline("single", {path("single")});
-    emit m_opener->done();
     QTRY_COMPARE(m_session->offline()->state(), OfflineSource::Loaded);
     QCOMPARE(workspace(), "keys");
 

@@ -165,6 +165,9 @@ QString untranslatedPart(const QString& text, const QRegularExpression& data) {
     inside.remove(kCommand);
     static const QRegularExpression kHexId(QStringLiteral("\\b[0-9a-f]{8,16}\\b"));
     inside.remove(kHexId);
+    // A button's tooltip ends with its key, as it is printed on the keyboard.
+    static const QRegularExpression kKey(QStringLiteral(R"(\((Ctrl\+|Shift\+|Alt\+)?([A-Z←→]|Backspace)\).$)"));
+    inside.remove(kKey);
     for (const QChar letter : outside)
         if (letter.isLetter()) return outside.trimmed();
     for (auto word = kWord.globalMatch(inside); word.hasNext();) {

@@ -7,10 +7,10 @@
 #pragma once
 
 #include "cluster/base/clock.h"
-#include "gui/app/window/window.h"
 #include "gui/teaching/lessons/lesson_player.h"
 #include "tests/gui/fake_cluster.h"
 #include "tests/gui/scene.h"
+#include "tests/gui/session_window.h"
 #include "tests/observe/synthetic_cluster.h"
 
 #include <QGuiApplication>
@@ -53,8 +53,14 @@ protected:
         m_opener = std::make_unique<ClusterOpener>();
         m_cluster = std::make_shared<testing::FakeCluster>();
         if (withCluster) startModelCluster();
-        m_window = std::make_unique<MainWindow>(m_session.get(), m_opener.get(), QSize(1300, 800));
+        m_window = std::make_unique<SessionWindow>(m_session.get(), m_opener.get(), QSize(1300, 800));
         QVERIFY(window());
+        // Lessons open, but get no cluster.
+        WindowContent* const content = &m_window->content;
+        content->setLessons(*m_lessons);
+        connect(m_lessons.get(), &LessonPlayer::clusterRequested, content,
+                [content] { content->enter(WindowContent::Lesson); });
+        connect(m_lessons.get(), &LessonPlayer::left, content, [content] { content->enter(WindowContent::FreePlay); });
         window()->setProperty("lessons", QVariant::fromValue(m_lessons.get()));
         QVERIFY(QTest::qWaitForWindowExposed(window()));
         frame();
@@ -80,7 +86,7 @@ protected:
     std::unique_ptr<Session> m_session;
     std::unique_ptr<LessonPlayer> m_lessons;
     std::unique_ptr<ClusterOpener> m_opener;
-    std::unique_ptr<MainWindow> m_window;
+    std::unique_ptr<SessionWindow> m_window;
 
 private:
     void startModelCluster() {

@@ -232,7 +232,9 @@ bool Rewinder::flushRecording() {
 base::Result<std::string> Rewinder::completeRecording() {
     const ClockDriver::Hold hold(m_parts.clock);
     if (!m_recorder || !m_driver.isActive()) return notRewindable();
-    if (!flushRecording()) return base::Error{base::Errc::timeout, "a node has not reported its latest events"};
+    if (!flushRecording())
+        return base::sayError(base::Errc::timeout,
+                              {RAFTARIUM_TEXT("Control", "a node has not reported its latest events"), {}});
     return recordingOf(sessionDirectory(m_directory));
 }
 

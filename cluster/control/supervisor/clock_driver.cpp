@@ -123,7 +123,8 @@ base::Result<bool> ClockDriver::advanceUntil(base::Nanoseconds limitNs, const St
         if (stop && stop(*settled)) return true;
         const base::Nanoseconds nowNs = m_table.clock()->timerNow();
         if (nowNs >= limitNs) return false;
-        if (nowNs >= m_interruptionNs) return base::Error{base::Errc::aborted, "the action was interrupted"};
+        if (nowNs >= m_interruptionNs)
+            return base::sayError(base::Errc::aborted, {RAFTARIUM_TEXT("Control", "the action was interrupted"), {}});
         m_owner->hopTo(std::min({settled->nextDueNs, clock::instantAtOrAfter(limitNs), m_interruptionNs}));
     }
 }

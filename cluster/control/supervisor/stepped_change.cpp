@@ -34,8 +34,11 @@ bool isApplied(const client::MemberChange& change, const client::ControlState& s
 }  // namespace stepped_change
 
 base::Error noMemberIsRunning() {
-    return {base::Errc::unavailable,
-            "cannot change the membership because no member is running: start the cluster first"};
+    return base::sayError(
+        base::Errc::unavailable,
+        {RAFTARIUM_TEXT("Control",
+                        "cannot change the membership because no member is running: start the cluster first"),
+         {}});
 }
 
 bool mayBeLagging(const base::Error& error) { return base::isApiError(error, base::ApiError::memberNotFound); }

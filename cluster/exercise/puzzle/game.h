@@ -57,6 +57,7 @@ public:
     base::Status undoTo(std::size_t moves);                                  // keeps that many moves
     base::Status save(const std::string& path, const std::string& student);  // writes a sealed recording
     const Position& position() const { return m_position; }
+    const Moves& moves() const { return m_moves; }  // of position().played
 
 private:
     Game(Exercise exercise, Puzzle puzzle, std::unique_ptr<control::TurnCluster> cluster);

@@ -14,11 +14,11 @@ import Raftarium.Views
 Rectangle {
     id: root
 
-    required property Session session
-    required property SecondCluster second   // may be null
+    readonly property Session session: content.session
+    readonly property SecondCluster second: content.second
     required property LessonPlayer lessons   // may be null
     required property Laboratory laboratory  // may be null
-    required property WindowMode mode
+    required property WindowContent content
     required property Panes panes
     required property real spacing
     property bool low: false        // the window is not very tall
@@ -30,7 +30,7 @@ Rectangle {
 
     readonly property Pictures pictures: stage
     readonly property CaptionBand caption: band
-    readonly property bool comparesEngines: beside.active && mode.inLesson
+    readonly property bool comparesEngines: beside.active && content.inLesson
     readonly property real comparedIndex: (comparison.item as Comparison)?.firstIndex ?? 0
     readonly property bool sidePanelOpen: sidePanel.open
     readonly property bool moving: sidePanel.moving || ((lessonCaption.item as LessonCaption)?.moving ?? false)
@@ -54,14 +54,15 @@ Rectangle {
         bare: root.bare
         second: breakRaft.before > 0
         titleWidth: title.visible && name !== "ring" ? title.nameWidth + Theme.gapLarge : 0
-        teaching: root.mode.guided
-        offersActions: !root.mode.guided
-                       || (root.mode.current === WindowMode.Lesson && root.lessons.state === LessonPlayer.Task)
-        looks: root.mode.breakRaft ? root.laboratory.looks
-             : root.mode.inLesson ? root.lessons.looks
+        teaching: root.content.guided
+        offersActions: !root.content.guided
+                       || (root.content.inLesson && !root.content.sheet && root.lessons.state === LessonPlayer.Task)
+        looks: root.content.breakRaft ? root.laboratory.looks
+             : root.content.inLesson ? root.lessons.looks
              : root.panes.looks
-        freePlay: root.mode.current === WindowMode.Free
-        moves: root.mode.inPuzzle ? root.mode.puzzle.moves : null
+        freePlay: !root.content.hasTask
+        moves: root.content.inPuzzle ? root.content.puzzle.moves : null
+        commands.when: !root.content.breakRaft
         onWipeAsked: node => root.wipeRequested(node)
         onRemoveAsked: node => root.removeRequested(node)
     }
@@ -93,7 +94,7 @@ Rectangle {
     }
     Loader {
         id: beside
-        active: root.second !== null && root.second.session !== null
+        active: root.second.session !== null
         anchors.left: stage.right
         anchors.leftMargin: root.spacing
         anchors.right: parent.right
@@ -103,14 +104,14 @@ Rectangle {
             second: root.second
             session: root.second.session
             picture: stage.current
-            inLesson: root.mode.inLesson
+            inLesson: root.content.inLesson
             looks: stage.looks
             visible: !root.preparing && !sidePanel.open
         }
     }
     Loader {
         id: comparison
-        active: root.second !== null && root.second.compared !== null
+        active: root.second.compared !== null
         anchors.fill: stage
         sourceComponent: Comparison {
             session: root.session
@@ -129,8 +130,8 @@ Rectangle {
         panelWidth: beside.active ? (root.width - root.spacing) / 2
                                   : Math.min(Math.max(440 * Theme.u, 0.28 * root.width), 0.5 * root.width)
         spacing: root.spacing
-        showsResults: root.mode.current === WindowMode.Lesson
-        showsSteps: showsResults && root.mode.lessonWorkspace.length === 0
+        showsResults: root.content.inLesson && !root.content.sheet
+        showsSteps: showsResults && root.lessons.workspace.length === 0
                     && (alone || (!beside.active && root.width >= 1180 * Theme.u))
     }
     Loader {
@@ -139,7 +140,7 @@ Rectangle {
         readonly property real before: (item as LaboratoryScene)?.before ?? 0
         readonly property real after: (item as LaboratoryScene)?.after ?? 0
 
-        active: root.mode.breakRaft && !root.empty
+        active: root.content.breakRaft && !root.empty
         anchors.left: parent.left
         anchors.right: parent.right
         anchors.top: stage.top
@@ -150,7 +151,7 @@ Rectangle {
         }
     }
     Loader {
-        active: root.mode.breakRaft
+        active: root.content.breakRaft
         anchors.fill: band
         sourceComponent: LaboratoryCaption {
             laboratory: root.laboratory
@@ -159,13 +160,13 @@ Rectangle {
     }
     Loader {
         id: lessonCaption
-        active: root.mode.inLesson
+        active: root.content.inLesson
         anchors.fill: band
         anchors.rightMargin: joinCard.visible ? joinCard.width + Theme.gap : 0
         sourceComponent: LessonCaption {
             lessons: root.lessons
             low: root.low
-            sheet: root.mode.sheet
+            sheet: root.content.sheet
             showsQuestions: !sidePanel.showsSteps
             clusterEvent: band.story.event
             onTermClicked: term => root.termClicked(term)
@@ -175,8 +176,8 @@ Rectangle {
     JoinCard {
         id: joinCard
         anchors.right: parent.right
-        height: band.plainHeight - (root.mode.sheet ? Theme.gapLarge : 0)
-        visible: root.mode.inLesson && live.sharing && !root.bare && root.width >= 1040 * Theme.u
+        height: band.plainHeight - (root.content.sheet ? Theme.gapLarge : 0)
+        visible: root.content.inLesson && live.sharing && !root.bare && root.width >= 1040 * Theme.u
         live: root.lessons?.live ?? null
 
         TapHandler { onTapped: joinCard.live.showControls() }
@@ -188,7 +189,7 @@ Rectangle {
         anchors.top: parent.top
         low: root.low
         height: (lessonCaption.item as LessonCaption)?.implicitHeight ?? implicitHeight
-        visible: !root.mode.guided
+        visible: !root.content.guided
         session: root.session
         showsCommands: root.panes.commandsShown
         instruction: (comparison.item as Comparison)?.summary

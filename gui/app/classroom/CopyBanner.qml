@@ -5,11 +5,13 @@
 import QtQuick
 import Raftarium.App
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Item {
     id: root
 
     required property LessonCopy copy  // may be null
+    required property Command backCommand
 
     implicitHeight: frame.height + Theme.gap
 
@@ -36,15 +38,13 @@ Item {
                 root.copy?.ruleDisabled ? qsTr("The Raft rule is still disabled.") : ""
             ].filter(sentence => sentence.length > 0).join(HanLine.chinese ? "" : " ")
         }
-        PushButton {
+        CommandButton {
             id: back
             objectName: "backToLesson"
             x: frame.width - width - Theme.gapSmall
             anchors.verticalCenter: parent.verticalCenter
             primary: true
-            text: qsTr("Back to the lesson")
-            hint: qsTr("Delete this copy, and continue the lesson where you left it")
-            onClicked: root.copy.close()
+            command: root.backCommand
         }
     }
 }

@@ -11,11 +11,17 @@ import Raftarium.Laboratory
 import Raftarium.Lessons
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Item {
     id: root
 
-    required property Session session
+    required property WindowContent content
+    required property ClusterOpener opener
+    required property CommandList commands
+    readonly property Session session: content.session
+    readonly property CommandGroup group: courseCommands
+    readonly property CourseCatalog course: CourseCatalog { language: Qt.uiLanguage }
     required property LessonPlayer lessons      // may be null
     required property Laboratory laboratory     // may be null
     required property BrowserState browserState // may be null
@@ -26,48 +32,15 @@ Item {
     readonly property LessonBrowser browser: browserLoader.item as LessonBrowser
     readonly property WelcomeScreen welcome: welcomeLoader.item as WelcomeScreen
     readonly property bool coversWindow: (browser?.visible ?? false) || (welcome?.visible ?? false)
-    signal exerciseRequested(string name)
-    signal exerciseFileRequested()
-    signal submissionsRequested()
-    signal tourRequested()
-    signal guideRequested()
-    signal openRequested(int page)  // an OpenDialog.Page
 
     // The application opens no cluster behind a start screen, so one may be needed when that screen closes.
     property bool clusterDeferred: false
     property bool tourPending: false  // the tour skips whatever is hidden, so it waits for the cluster
 
-    function openLessons() {
-        openBrowser(CourseCatalog.Lesson, lessons?.active ? `lesson/${lessons.name}` : "")
-    }
-    function openSchedules() {
-        openBrowser(CourseCatalog.Schedule, laboratory?.active ? `schedule/${laboratory.name}` : "")
-    }
-    function openExercises() {
-        openBrowser(CourseCatalog.Exercise, "")
-    }
-    function openPuzzles() {
-        openBrowser(CourseCatalog.Puzzle, exercises?.puzzle.active ? `puzzle/${exercises.puzzle.name}` : "")
-    }
+    function run(name: string) { commands.named(name).trigger("") }
     function openBrowser(kind: int, key: string) {
         browserLoader.active = true
         browser.openAt(kind, key)
-    }
-    // `kind` is a CourseCatalog.Kind.
-    function start(kind: int, name: string, step: int) {
-        if (kind === CourseCatalog.Exercise || kind === CourseCatalog.Puzzle) {
-            exerciseRequested(name)
-            return
-        }
-        handOverWindow()
-        if (kind === CourseCatalog.Lesson)
-            lessons?.open(name, step)
-        else
-            laboratory?.open(name)
-    }
-    function handOverWindow() {
-        clusterDeferred = false
-        browser?.close()
     }
     function dismissWelcome() {
         lessons?.catalog.declineOffer()
@@ -85,7 +58,7 @@ Item {
         welcomeLoader.active = screen === BrowserState.Welcome
         welcome?.open()
         if (screen === BrowserState.Lessons)
-            openLessons()
+            run("lessons")
     }
 
     // The lesson player reports no progress for schedules, or for lessons without a place, such as the opener.
@@ -99,14 +72,68 @@ Item {
     readonly property bool tourReady: tourPending && session.phase === Session.Live
     onTourReadyChanged: if (tourReady) tourStart.ask()
 
-    // The browser stays open behind the dialogs of exercises and grading, so that canceling returns to it.
-    Connections {
-        target: root.exercises
-        function onPreparing() { root.handOverWindow() }
+    CommandGroup {
+        id: courseCommands
+        title: qsTr("Open")
+
+        Command {
+            name: "lessons"
+            title: qsTr("Lessons…")
+            words: qsTr("course chapters browse learn")
+            menus: ["main"]
+            onTriggered: root.openBrowser(CourseCatalog.Lesson,
+                                          root.content.inLesson ? `lesson/${root.lessons.name}` : "")
+        }
+        Command {
+            name: "puzzles"
+            title: qsTr("Puzzles…")
+            words: qsTr("game challenge solve moves")
+            menus: ["main"]
+            onTriggered: root.openBrowser(CourseCatalog.Puzzle,
+                                          root.content.inPuzzle ? `puzzle/${root.content.puzzle.name}` : "")
+        }
+        Command {
+            name: "schedules"
+            title: qsTr("Break Raft…")
+            words: qsTr("laboratory rule schedule bug")
+            menus: ["main"]
+            onTriggered: root.openBrowser(CourseCatalog.Schedule,
+                                          root.content.breakRaft ? `schedule/${root.laboratory.name}` : "")
+        }
+        Command {
+            name: "exercises"
+            title: qsTr("Exercises…")
+            words: qsTr("homework practice assignment")
+            menus: ["main"]
+            onTriggered: root.openBrowser(CourseCatalog.Exercise, "")
+        }
+        Command {
+            name: "grade"
+            title: qsTr("Grade submissions…")
+            words: qsTr("homework grades teacher class")
+            menus: ["main"]
+            onTriggered: dialogs.openSubmissions()
+        }
+        Command {
+            name: "course"
+            title: courseCommands.title
+            choices: () => {
+                const items = root.course.items
+                return Array.from(root.course.keys, key => ({
+                    topicKey: key, kind: items[key].tag, title: items[key].title, isData: true,
+                    run: () => root.opener.openCourseItem(items[key].kind, items[key].name)}))
+            }
+        }
     }
+    ExerciseDialogs { id: dialogs; runner: root.exercises; grades: root.grades }
+    // The browser stays open behind dialogs until something opens, so that canceling returns to it.
     Connections {
-        target: root.grades
-        function onReplayRequested() { root.handOverWindow() }
+        target: root.content
+        function onEntered() {
+            root.clusterDeferred = false
+            if (root.content.mode !== WindowContent.FreePlay)
+                root.browser?.close()
+        }
     }
     // Likewise, the welcome screen stays behind the Open dialog until something opens.
     Connections {
@@ -119,11 +146,17 @@ Item {
             root.dismissWelcome()
         }
     }
+    // A notice would be hidden behind the browser.
+    Connections {
+        target: root.opener
+        enabled: root.browser?.visible ?? false
+        function onChanged() { if (root.opener.error.length > 0) root.browser.close() }
+    }
     Later {
         id: tourStart
         onDue: {
             root.tourPending = false
-            root.tourRequested()
+            root.run("tour")
         }
     }
     CourseProgress {
@@ -141,13 +174,10 @@ Item {
             progress: courseProgress
             quickMode: root.lessons?.catalog.fewerStops ?? false
             onQuickModeToggled: root.lessons.catalog.fewerStops = !quickMode
-            onStartRequested: (kind, name, step) => root.start(kind, name, step)
-            onStartOnEtcdRequested: name => {
-                root.handOverWindow()
-                root.lessons?.open(name, 1, true)
-            }
-            onExerciseFileRequested: root.exerciseFileRequested()
-            onSubmissionsRequested: root.submissionsRequested()
+            onStartRequested: (kind, name, step) => root.opener.openCourseItem(kind, name, step)
+            onStartOnEtcdRequested: name => root.opener.openCourseItem(CourseCatalog.Lesson, name, 1, true)
+            onExerciseFileRequested: dialogs.openExerciseFile()
+            onSubmissionsRequested: dialogs.openSubmissions()
             onClosed: root.openDeferredCluster()
         }
     }
@@ -160,26 +190,31 @@ Item {
             onLanguageChosen: language => root.session.settings.language = language
             onOpenerRequested: {
                 root.dismissWelcome()
-                root.start(CourseCatalog.Lesson, "opener", 1)
+                root.opener.openCourseItem(CourseCatalog.Lesson, "opener", 1)
             }
             onPuzzleRequested: {
                 root.dismissWelcome()
-                root.exerciseRequested(root.exercises?.puzzle.firstUnsolved() ?? "")
+                root.opener.openCourseItem(CourseCatalog.Puzzle, root.content.puzzle?.firstUnsolved() ?? "")
             }
             onLessonsRequested: {
                 root.dismissWelcome()
-                root.openLessons()
+                root.run("lessons")
             }
             onClusterRequested: {
                 root.dismissWelcome()
                 root.openDeferredCluster()
             }
-            onFilesRequested: root.openRequested(OpenDialog.File)
-            onConnectionRequested: root.openRequested(OpenDialog.Address)
-            onGuideRequested: root.guideRequested()
+            onFilesRequested: root.run("open")
+            onConnectionRequested: root.run("connect")
+            onGuideRequested: root.run("guide")
             onTourRequested: {
                 clusterRequested()
                 root.tourPending = true
+            }
+
+            CommandKeys {
+                enabled: root.welcome?.opened ?? false
+                commands: CommandList { groups: [{all: ["open", "guide"].map(root.commands.named)}] }
             }
         }
     }

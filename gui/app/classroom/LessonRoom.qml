@@ -6,28 +6,24 @@
 import QtQuick
 import Raftarium.App
 import Raftarium.Lessons
+import Raftarium.Models
 import Raftarium.Views
 
 Item {
     id: root
 
     required property LessonPlayer lessons  // may be null
-    required property WindowMode mode
+    required property WindowContent content
     required property Panes panes
     required property Pictures pictures
     required property Inspector inspector
+    required property Workspaces workspaces
 
-    // The arrangement also lasts while the lesson is suspended.
-    readonly property bool guided: mode.breakRaft || mode.inPuzzle
-                                   || (lessons !== null && (lessons.active || lessons.suspended))
-    readonly property bool onCopy: mode.onCopy
     // Heartbeats are drawn only in the steps that introduce them.
-    readonly property string newTerm: mode.inLesson ? lessons.stageTerm : ""
+    readonly property string newTerm: content.inLesson ? lessons.stageTerm : ""
     readonly property bool heartbeatsShown: newTerm === qsTr("heartbeats") || newTerm === qsTr("election timeout")
-    property int savedView: 0
-    property int savedTab: 0
-    property var beforeCopy: null  // the lesson's view and inspector tab
-    property int savedMessageFocus: 0
+    property int previousMode: WindowContent.FreePlay
+    property var saved: ({})  // how each mode had arranged the window when it was left
     // The tab for which the lesson opened the inspector. It is empty if the student opened the inspector.
     property string lessonTab
     property bool inTask: false
@@ -40,49 +36,66 @@ Item {
         const openedByLesson = lessonTab === inspector.tabs[inspector.current]
         if (tab.length > 0) {
             lessonTab = openedByLesson || !panes.inspectorShown ? tab : ""
+            inspector.arranging = true
             inspector.open(tab)
             panes.showInspector()
+            inspector.arranging = false
         } else if (openedByLesson && (!task || lessonTab === "console")) {
             panes.inspectorShown = panes.inspecting = false
         }
     }
 
-    onGuidedChanged: {
-        if (guided) {
-            savedView = pictures.current
-            savedTab = inspector.current
-            savedMessageFocus = pictures.messageFocus
+    function restore(mode: int) {
+        const kept = saved[mode]
+        panes.show(kept.panes)
+        panes.stageAlone = kept.stageAlone
+        pictures.current = kept.view
+        pictures.messageFocus = kept.messageFocus
+        inspector.current = kept.tab
+        inspector.beside = kept.beside
+        lessonTab = kept.lessonTab
+        if (content.session.phase === Session.Live)
+            workspaces.name = kept.workspace
+    }
+    function arrange() {
+        const wasTemporary = panes.temporary, mode = content.mode
+        pictures.partitionTool = false
+        if (mode === previousMode || mode === WindowContent.LessonCopy)
+            return
+        if (content.titled)
+            pictures.forceActiveFocus()  // a text field would take the arrow keys
+        panes.temporary = content.titled
+        if (content.inLesson && previousMode === WindowContent.LessonCopy) {
+            inspector.arranging = true
+            restore(mode)
+            inspector.arranging = false
+        } else if (content.titled) {
             panes.clear()
             pictures.current = ViewList.indexOf("ring")
             pictures.messageFocus = 0  // only the messages that change something
-        } else {
-            panes.restore()
-            pictures.current = savedView
-            pictures.messageFocus = savedMessageFocus
-            inspector.current = savedTab
+        } else if (wasTemporary || mode === WindowContent.FreePlay) {
+            restore(WindowContent.FreePlay)
         }
     }
-    onOnCopyChanged: {
-        if (onCopy) {
-            beforeCopy = {view: pictures.current, tab: inspector.current, shown: panes.inspectorShown, lessonTab}
-        } else if (lessons.active) {
-            panes.clear()
-            pictures.partitionTool = false
-            pictures.current = beforeCopy.view
-            pictures.messageFocus = heartbeatsShown ? 2 : 0
-            inspector.current = beforeCopy.tab
-            panes.inspectorShown = beforeCopy.shown
-            lessonTab = beforeCopy.lessonTab
-            pictures.forceActiveFocus()  // a text field would take the arrow keys
-        }
-    }
+
     onHeartbeatsShownChanged: {
-        if (mode.inLesson)
+        if (content.inLesson)
             pictures.messageFocus = heartbeatsShown ? 2 : 0
     }
 
     Connections {
-        target: root.mode.puzzle
+        target: root.content
+        function onAboutToChange() {
+            root.previousMode = root.content.mode
+            root.saved[root.previousMode] = {
+                panes: root.panes.open, stageAlone: root.panes.stageAlone, view: root.pictures.current,
+                messageFocus: root.pictures.messageFocus, tab: root.inspector.current, beside: root.inspector.beside,
+                lessonTab: root.lessonTab, workspace: root.workspaces.name}
+        }
+        function onEntered() { root.arrange() }
+    }
+    Connections {
+        target: root.content.puzzle
         function onOpened() { root.pictures.current = ViewList.indexOf("ring") }
     }
     Connections {

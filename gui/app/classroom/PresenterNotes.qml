@@ -11,6 +11,7 @@ import Raftarium.App
 import Raftarium.Lessons
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Card {
     id: root
@@ -20,10 +21,10 @@ Card {
     required property LessonPlayer lessons  // may be null
     property bool presenting: false   // also while another workspace hides these notes
     property bool otherScreen: false  // a second screen is connected
-    required property WindowMode mode
+    required property WindowContent content
     readonly property var plan: Array.from(lessons?.lesson.plan ?? [])
     readonly property var misconceptions: Array.from(lessons?.lesson.misconceptions ?? [])
-    signal ended()
+    required property CommandList commands
     signal moved()
 
     property int seconds: 0
@@ -51,7 +52,7 @@ Card {
             anchors.right: parent.right
             spacing: Theme.gapSmall
             PushButton { visible: root.otherScreen; text: qsTr("Other screen"); hint: qsTr("Move the audience window to the other screen"); onClicked: root.moved() }
-            PushButton { text: qsTr("End"); hint: qsTr("Close the audience window (F5)"); onClicked: root.ended() }
+            PushButton { text: qsTr("End"); hint: qsTr("Close the audience window (F5)"); onClicked: root.commands.named("present").trigger("") }
         }
     }
     ScrollPane {
@@ -106,7 +107,7 @@ Card {
                 id: notes
                 objectName: "ownNotes"
                 width: parent.width
-                height: Math.max(implicitHeight, 5 * Theme.bodySize * 1.3, root.mode.inLesson ? 0 : room.height - y)
+                height: Math.max(implicitHeight, 5 * Theme.bodySize * 1.3, root.content.inLesson ? 0 : room.height - y)
                 implicitHeight: contentHeight + topPadding + bottomPadding
                 padding: Theme.gap
                 text: root.session.settings.notes
@@ -121,6 +122,12 @@ Card {
                 textFormat: TextEdit.PlainText
                 Accessible.name: qsTr("Your notes")
                 onEditingFinished: root.session.settings.notes = text
+                // A clicker still works while the teacher is typing.
+                Keys.onPressed: event => {
+                    event.accepted = event.key === Qt.Key_PageDown || event.key === Qt.Key_PageUp
+                    if (event.accepted && !event.isAutoRepeat)
+                        root.commands.forKey(event.key === Qt.Key_PageUp ? "PgUp" : "PgDown")?.trigger("")
+                }
                 // Tab leads on, as everywhere.
                 Keys.onTabPressed: nextItemInFocusChain(true).forceActiveFocus(Qt.TabFocusReason)
                 Keys.onBacktabPressed: nextItemInFocusChain(false).forceActiveFocus(Qt.BacktabFocusReason)

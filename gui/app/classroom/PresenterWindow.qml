@@ -16,15 +16,17 @@ import Raftarium.Widgets
 ZoomedWindow {
     id: window
 
-    required property Session session
+    readonly property Session session: content.session
+    required property CommandList commands  // of the main window
+    required property string subject
     required property Pictures mirrored
     required property LessonPlayer lessons  // may be null
     property Laboratory laboratory: null
-    property SecondCluster second: null
+    readonly property SecondCluster second: content.second
     readonly property Session secondSession: second?.session ?? null  // of a cluster that runs beside the first
     readonly property bool comparing: (second?.compared ?? null) !== null
     property real comparedIndex: 0  // see ComparisonItem.firstIndex
-    required property WindowMode mode
+    required property WindowContent content
     property real magnification: 1
     readonly property bool preparing: lessons?.preparing ?? false
     readonly property bool full: visibility === Window.FullScreen
@@ -67,7 +69,7 @@ ZoomedWindow {
     height: 720
     minimumWidth: 480
     minimumHeight: 300
-    title: qsTr("%1 – audience view").arg(session.clusterName)
+    title: qsTr("%1 – audience view").arg(subject)
     color: Theme.color.window
     Component.onCompleted: {
         visible = true
@@ -122,7 +124,7 @@ ZoomedWindow {
             y: picture.y + Theme.gapLarge
             visible: beside.active && picture.visible
             session: window.session
-            name: window.mode.inLesson ? "Raftarium" : window.session.clusterName
+            name: window.content.inLesson ? "Raftarium" : window.session.clusterName
             maxWidth: picture.name === "ring" ? picture.width - 2 * Theme.gapLarge : 0
         }
         Loader {
@@ -145,7 +147,7 @@ ZoomedWindow {
                     x: Theme.gapLarge
                     y: Theme.gapLarge
                     session: window.secondSession
-                    name: window.mode.inLesson ? `etcd ${session.summary.etcdVersion}` : session.clusterName
+                    name: window.content.inLesson ? `etcd ${session.summary.etcdVersion}` : session.clusterName
                     maxWidth: picture.name === "ring" ? picture.width - 2 * Theme.gapLarge : 0
                 }
             }
@@ -155,7 +157,7 @@ ZoomedWindow {
             id: broken
             readonly property real before: (item as LaboratoryScene)?.before ?? 0
             readonly property real after: (item as LaboratoryScene)?.after ?? 0
-            active: window.mode.breakRaft
+            active: window.content.breakRaft
             anchors { left: time.left; right: time.right; top: picture.top; bottom: picture.bottom }
             sourceComponent: LaboratoryScene { laboratory: window.laboratory; pictures: picture }  // qmllint disable unqualified
         }
@@ -182,7 +184,7 @@ ZoomedWindow {
             lessons: window.lessons
         }
         Loader {
-            active: window.mode.inLesson
+            active: window.content.inLesson
             anchors.fill: caption
             // qmllint disable unqualified
             sourceComponent: CaptionText {
@@ -208,8 +210,8 @@ ZoomedWindow {
             objectName: "presentedCaption"
             anchors { left: parent.left; right: joinCard.visible ? joinCard.left : parent.right; top: parent.top; leftMargin: 1.5 * Theme.gapLarge; rightMargin: 1.5 * Theme.gapLarge; topMargin: Theme.gap }
             height: (joinCard.visible ? 3 : 2) * Math.ceil(1.28 * Theme.captionSize)
-            text: window.mode.breakRaft ? window.laboratory.sentence : window.comparing ? comparison.summary : news.text
-            visible: !window.mode.inLesson
+            text: window.content.breakRaft ? window.laboratory.sentence : window.comparing ? comparison.summary : news.text
+            visible: !window.content.inLesson
             textFormat: Text.PlainText
             color: Theme.color.text
             font.family: Theme.sans
@@ -249,7 +251,7 @@ ZoomedWindow {
             anchors.right: question.right
             y: caption.y
             height: caption.height - Theme.gapSmall
-            visible: window.mode.inLesson && live.sharing
+            visible: window.content.inLesson && live.sharing
             live: window.lessons?.live ?? null
         }
         JoinScreen {
@@ -267,17 +269,34 @@ ZoomedWindow {
             onDoubleClicked: Platform.inBrowser ? window.close() : window.toggleFull()
         }
     }
-    // A clicker also works while this window has the focus.
-    LessonKeys {
-        lessons: window.lessons
-        onNextPressed: window.lessons.next()
+    CommandGroup {
+        id: own
+        title: window.title
+
+        Command {
+            name: "magnify"
+            title: qsTr("Zoom in")
+            keys: ["Ctrl++", "Ctrl+=", "Ctrl+-", "Ctrl+0"]
+            onTriggered: key => window.magnify(key === "Ctrl+0" ? 0 : key === "Ctrl+-" ? 1 / 1.1 : 1.1)
+        }
+        Command { name: "fullScreen"; title: qsTr("Full screen"); keys: ["F11"]; onTriggered: window.toggleFull() }
+        Command {
+            name: "closeAudience"
+            title: qsTr("Close")
+            keys: ["Escape", "F5"]
+            onTriggered: window.full && !window.otherScreen() ? window.toggleFull() : window.close()
+        }
     }
-    Shortcut { sequences: ["Right", "PgDown"]; enabled: window.mode.breakRaft; onActivated: window.laboratory.next() }
-    Shortcut { sequences: ["Left", "PgUp"]; enabled: window.mode.breakRaft; onActivated: window.laboratory.back() }
-    Shortcut { sequence: "T"; onActivated: Theme.toggle() }
-    Shortcut { sequences: ["Ctrl++", "Ctrl+="]; onActivated: window.magnify(1.1) }
-    Shortcut { sequence: "Ctrl+-"; onActivated: window.magnify(1 / 1.1) }
-    Shortcut { sequence: "Ctrl+0"; onActivated: window.magnification = 1 }
-    Shortcut { sequence: "F11"; onActivated: window.toggleFull() }
-    Shortcut { sequences: ["Escape", "F5"]; onActivated: window.full && !window.otherScreen() ? window.toggleFull() : window.close() }
+    // This window always shows the stage, whichever workspace the main window has.
+    CommandKeys {
+        commands: CommandList { groups: [own, ...window.commands.groups] }
+        onAboutToRun: command => {
+            if (!command.needsKeyboard)
+                return
+            if (command.group.needsStage)
+                window.commands.stageRequested()
+            window.mirrored.Window.window.raise()
+            window.mirrored.Window.window.requestActivate()
+        }
+    }
 }

@@ -15,6 +15,7 @@ Item {
 
     required property LessonPlayer lessons
     required property StepButtons stepButtons
+    readonly property LessonCommands commands: stepButtons.commands
     readonly property bool ended: lessons.state === LessonPlayer.Finished
     readonly property bool reading: lessons.state === LessonPlayer.Reading && !stepButtons.caption.slowly
     // Longer captions are shown for longer.
@@ -28,7 +29,7 @@ Item {
     Timer {
         interval: 100
         repeat: true
-        running: root.reading && !root.stepButtons.paused && !root.lessons.live.joinScreenShown
+        running: root.reading && !root.commands.paused && !root.lessons.live.joinScreenShown
         onTriggered: {
             root.share = Math.min(1, root.share + interval / root.readMs)
             if (root.share === 1)
@@ -43,12 +44,12 @@ Item {
         round: true
         filled: true
         size: 64 * Theme.u
-        hint: root.stepButtons.paused ? qsTr("Play automatically (Space)") : qsTr("Pause at this step (Space)")
-        onClicked: root.stepButtons.togglePlay()
+        hint: root.commands.paused ? qsTr("Play automatically (Space)") : qsTr("Pause at this step (Space)")
+        onClicked: root.commands.named("lessonPause").trigger("")
         contentItem: Item {
             Row {
                 anchors.centerIn: parent
-                visible: !root.stepButtons.paused
+                visible: !root.commands.paused
                 spacing: 7 * Theme.u
                 Rectangle { width: 7 * Theme.u; height: 24 * Theme.u; radius: 1; color: Theme.color.onAccent }
                 Rectangle { width: 7 * Theme.u; height: 24 * Theme.u; radius: 1; color: Theme.color.onAccent }
@@ -56,7 +57,7 @@ Item {
             TextLabel {
                 anchors.centerIn: parent
                 anchors.horizontalCenterOffset: 2 * Theme.u
-                visible: root.stepButtons.paused
+                visible: root.commands.paused
                 text: "▶"
                 color: Theme.color.onAccent
                 font.pixelSize: Theme.headingSize
@@ -99,7 +100,7 @@ Item {
             height: 64 * Theme.u
             letters: Theme.headingSize
             text: qsTr("← Back")
-            onClicked: root.stepButtons.goBack()
+            onClicked: root.commands.named("lessonBack").trigger("")
         }
         PushButton {
             height: 64 * Theme.u

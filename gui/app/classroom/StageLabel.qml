@@ -3,7 +3,6 @@
 
 // StageLabel sits on the stage's upper edge when the stage does not show the lesson's present.
 import QtQuick
-import Raftarium.App
 import Raftarium.Lessons
 import Raftarium.Theme
 

@@ -2,14 +2,12 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These three buttons move between a lesson's steps. They sit at the right end of the timeline and keep their positions
-// when their labels change, unless Next names a task's action. In free play they are hidden, and only their
-// functions serve the keys.
+// when their labels change, unless Next names a task's action.
 
 pragma ComponentBehavior: Bound
 
 import QtQuick
 import Raftarium.App
-import Raftarium.Laboratory
 import Raftarium.Lessons
 import Raftarium.Models
 import Raftarium.Theme
@@ -21,50 +19,24 @@ Row {
     required property Session session
     required property Caption caption
     property LessonPlayer lessons: null
-    property Laboratory laboratory: null  // while it is open
     property bool brief: false         // arrows without words
     property bool asksBeside: false    // the question has its own Reveal button
-    required property WindowMode mode
-    readonly property bool asking: mode.inLesson && lessons.state === LessonPlayer.Asking
+    required property WindowContent content
+    readonly property bool asking: content.inLesson && lessons.state === LessonPlayer.Asking
 
-    readonly property bool large: mode.sheet
+    readonly property bool large: content.sheet
     readonly property int letters: large ? Theme.headingSize : Theme.bodySize
     readonly property real buttonHeight: (large ? 64 : 44) * Theme.u
-    property bool paused: false  // sheet mode stays on the current caption
-
-    onLargeChanged: paused = false
-    function togglePlay() {
-        if (laboratory) {
-            laboratory.togglePlayback()
-        } else if (mode.sheet) {
-            paused = !paused
-            if (session.time.controlsCluster && session.time.paused !== paused)
-                session.time.togglePause()
-        } else {
-            session.time.togglePause()
-        }
-    }
-    function goBack() { mode.inLesson ? lessons.goBack() : caption.goBack() }
-    function goOn() {
-        if (!mode.inLesson && session.time.showsPausedCluster)
-            session.time.step(false)
-        else if (!mode.inLesson)
-            caption.goOn()
-        else if (caption.slowly && lessons.state === LessonPlayer.Reading && lessons.replayedStep === 0)
-            session.player.follow()
-        else
-            lessons.next()
-    }
-    function repeat() {
-        if (mode.inLesson && lessons.canReplay)
-            caption.tell(lessons.replayStart(), lessons.replayEnd())
-        else if (!mode.guided)
-            caption.again()
+    readonly property LessonCommands commands: LessonCommands {
+        session: root.session
+        lessons: root.lessons
+        replaying: root.caption.slowly
+        onReplayRequested: root.caption.tell(root.lessons.replayStart(), root.lessons.replayEnd())
     }
 
     spacing: Theme.gap
 
-    PushButton {
+    CommandButton {
         objectName: "lessonBack"
         height: root.buttonHeight
         letters: root.letters
@@ -72,11 +44,9 @@ Row {
         text: root.brief ? "←" : qsTr("← Back")
         isData: root.brief
         Accessible.name: qsTr("Back")
-        hint: qsTr("Go back one step and rewind the cluster view to that moment (← or Page Up)")
-        enabled: root.mode.inLesson && root.lessons.canGoBack
-        onClicked: root.goBack()
+        command: root.commands.named("lessonBack")
     }
-    PushButton {
+    CommandButton {
         objectName: "slowly"
         visible: !nextButton.taskAction  // it has nothing to replay then, and Next needs the room
         height: root.buttonHeight
@@ -85,24 +55,22 @@ Row {
         text: root.brief ? "↻" : qsTr("↻ Replay slowly")
         isData: root.brief
         Accessible.name: qsTr("Replay slowly")
-        hint: qsTr("Replay this step at 1/10 speed. The cluster keeps running. (S)")
         outlined: root.caption.slowly
-        enabled: root.mode.inLesson && root.lessons.canReplay
-        onClicked: root.repeat()
+        command: root.commands.named("lessonSlowly")
     }
-    PushButton {
+    CommandButton {
         id: nextButton
 
         readonly property bool reveals: root.asking && !root.asksBeside
-        readonly property bool queued: root.mode.inLesson && root.lessons.nextQueued
-        readonly property bool atCaption: !root.mode.inLesson || root.lessons.state === LessonPlayer.Reading
+        readonly property bool queued: root.content.inLesson && root.lessons.nextQueued
+        readonly property bool atCaption: !root.content.inLesson || root.lessons.state === LessonPlayer.Reading
                                           || root.lessons.state === LessonPlayer.Reviewing
         readonly property var labels: [qsTr("Next →"), qsTr("Reveal"), qsTr("Queued"), qsTr("Find out"),
                                        qsTr("Do it →")]
-        readonly property bool starts: root.mode.inLesson && root.lessons.awaitsStart
+        readonly property bool starts: root.content.inLesson && root.lessons.awaitsStart
         readonly property string label:
             labels[queued ? 2 : starts ? 4 : !reveals ? 0 : root.lessons.question.tested ? 3 : 1]
-        readonly property string taskAction: root.mode.inLesson && !queued ? root.lessons.action : ""
+        readonly property string taskAction: root.content.inLesson && !queued ? root.lessons.action : ""
 
         objectName: "lessonNext"
         height: root.buttonHeight
@@ -115,8 +83,7 @@ Row {
         hint: qsTr("→ or Page Down (works with clickers)")
         primary: enabled && !queued && (reveals || starts || atCaption)
         outlined: queued
-        enabled: root.mode.inLesson && root.lessons.canGoNext
-        onClicked: root.goOn()
+        command: root.commands.named("lessonNext")
 
         FontMetrics {
             id: metrics
@@ -140,9 +107,5 @@ Row {
     Connections {
         target: root.lessons
         function onReplayRequested() { root.caption.replay(root.lessons.replayStart(), root.lessons.replayEnd()) }
-    }
-    LessonKeys {
-        lessons: root.lessons
-        onNextPressed: root.goOn()
     }
 }

@@ -8,6 +8,7 @@ import Raftarium.App
 import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Timeline
+import Raftarium.Widgets
 
 T.Popup {
     id: root
@@ -32,11 +33,8 @@ T.Popup {
     contentItem: Item {
         FramePulse { id: pulse; session: root.session }
         FrameAnimation { running: pulse.smooth; onTriggered: pulse.beat() }
-        Binding { target: root.session.time; property: "freePlay"; value: true }
         Shortcut { sequence: "Esc"; onActivated: root.second.close() }
-        Shortcut { sequence: "Space"; onActivated: root.session.time.togglePause() }
-        Shortcut { sequence: "Left"; onActivated: band.story.goBack() }
-        Shortcut { sequence: "Right"; onActivated: band.story.goOn() }
+        CommandKeys { commands: CommandList { groups: [timeline.commands] } }
 
         TextLabel {
             width: buttons.x - Theme.gapLarge
@@ -74,10 +72,10 @@ T.Popup {
             id: timeline
             anchors { left: parent.left; right: parent.right; bottom: parent.bottom }
             thin: true
-            offersPanes: false
             session: root.session
-            onBackRequested: band.story.goBack()
-            onForwardRequested: band.story.goOn()
+            commands.onReplayRequested: band.story.again()
+            commands.onBackRequested: band.story.goBack()
+            commands.onForwardRequested: band.story.goOn()
         }
     }
 }

@@ -82,12 +82,7 @@ QString faultsMarker(const control::ClusterStatus& status) {
 }
 
 void rememberFaults(const control::ClusterStatus& status) {
-    const bool hasFaults =
-        !status.faults.empty() || std::ranges::any_of(status.nodes, [](const control::NodeStatus& node) {
-            return !node.disk.none() || node.process == observe::ProcessState::stopped ||
-                   node.process == observe::ProcessState::paused;
-        });
-    if (hasFaults && status.running && status.ownedHere && !status.spec.joined)
+    if (hasFaults(status) && status.running && status.ownedHere && !status.spec.joined)
         (void)QFile(faultsMarker(status)).open(QIODevice::WriteOnly);
 }
 
@@ -133,6 +128,13 @@ void onGuiThread(QObject* owner, Work work) {
 }
 
 }  // namespace
+
+bool hasFaults(const control::ClusterStatus& status) {
+    return !status.faults.empty() || std::ranges::any_of(status.nodes, [](const control::NodeStatus& node) {
+        return !node.disk.none() || node.process == observe::ProcessState::stopped ||
+               node.process == observe::ProcessState::paused;
+    });
+}
 
 ClusterLink::ClusterLink(Session* session, QObject* parent)
     : QObject(parent), m_session(session), m_hashRequest(SessionHashRequest::of(session)) {

@@ -42,6 +42,8 @@ struct OpenRequest {
     std::function<void(const std::vector<observe::Event>&)> onEvents;  // from any thread, until the link is closed
 };
 
+bool hasFaults(const control::ClusterStatus& status);  // of links, disks or processes
+
 class ClusterLink : public QObject {
     Q_OBJECT
 

@@ -10,6 +10,7 @@
 #include "gui/session/models/on_pool.h"
 #include "gui/session/models/text/say.h"
 #include "gui/session/models/text/typed_path.h"
+#include "gui/teaching/browser/course_catalog.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -61,6 +62,19 @@ void ClusterOpener::say(const QString& asking, const QString& error) {
     emit changed();
 }
 
+void ClusterOpener::openSaved(const QString& name) {
+    OpenRequest request;
+    request.name = name.toStdString();
+    request.mustExist = true;
+    emit requested(request);
+}
+
+void ClusterOpener::openCourseItem(int kind, const QString& source, int step, bool onEtcd) {
+    if (kind == CourseCatalog::Lesson) return emit requested(LessonTarget{source, step, onEtcd});
+    if (kind == CourseCatalog::Schedule) return emit requested(ScheduleTarget{source});
+    emit requested(ExerciseTarget{source});
+}
+
 void ClusterOpener::openPath(const QString& path) {
     const QString whole = pathOfTyped(path);
     onPool(
@@ -79,7 +93,7 @@ void ClusterOpener::openFiles(const QStringList& paths) {
         this, [paths] { return resolveOfflinePaths(paths); },
         [this, paths](const base::Result<QStringList>& found) {
             const bool walFolder = paths.size() == 1 && QFileInfo(paths.front()).fileName() == QLatin1String("wal");
-            if (found) return emit filesRequested(paths, walFolder ? QStringLiteral("wal") : QString());
+            if (found) return emit requested(FilesTarget{paths, walFolder ? QStringLiteral("wal") : QString()});
             say({}, gui::say(found.error()));
             emit unknownFound(paths.front());
         });
@@ -88,10 +102,19 @@ void ClusterOpener::openFiles(const QStringList& paths) {
 void ClusterOpener::show(const PathInfo& seen, const QString& path) {
     switch (seen.kind) {
         case PathKind::Recording:
-            emit recordingAsked(seen.place);
-            return;
+            return emit requested(RecordingTarget{seen.place});
+        case PathKind::Lesson:
+            return emit requested(LessonTarget{seen.place});
+        case PathKind::Exercise:
+            return emit requested(ExerciseTarget{seen.place});
+        case PathKind::Schedule:
+            return emit requested(ScheduleTarget{seen.place});
+        case PathKind::Submissions:
+            return emit requested(SubmissionsTarget{seen.place, {}});
+        case PathKind::Keys:
+            return emit keyFileFound(seen.place);
         case PathKind::Situation:
-            return emit situationRequested(seen.place);
+            return emit requested(CopyTarget{seen.place});
         case PathKind::Log:
         case PathKind::Snapshot:
         case PathKind::Folder:
@@ -99,11 +122,8 @@ void ClusterOpener::show(const PathInfo& seen, const QString& path) {
         case PathKind::Cluster: {
             const QFileInfo folder(seen.place);
             const QString kept = QString::fromStdString(control::clustersDirectory());
-            if (QFileInfo(folder.absolutePath()) == QFileInfo(kept))
-                emit savedAsked(folder.fileName());
-            else
-                emit folderAsked(seen.place);
-            return;
+            if (QFileInfo(folder.absolutePath()) == QFileInfo(kept)) return openSaved(folder.fileName());
+            return emit requested(CopyTarget{seen.place});
         }
         case PathKind::Missing:
             say({}, tr("%1 no longer exists.").arg(path));
@@ -139,7 +159,7 @@ void ClusterOpener::openThing(const RecentItem& thing) {
     if (thing.kind == PathKind::Address)
         reopenRemote(thing);
     else if (thing.kind == PathKind::Cluster)
-        emit savedAsked(thing.place);
+        openSaved(thing.place);
     else
         openPaths(QStringList{thing.place} + thing.with);
 }

@@ -5,6 +5,7 @@
 // (opening/opening.h).
 #pragma once
 
+#include "gui/app/content/open_target.h"
 #include "gui/app/opening/new_cluster_form.h"
 #include "gui/app/opening/recent_items.h"
 #include "gui/app/opening/remote_form.h"
@@ -55,15 +56,16 @@ public:
     Q_INVOKABLE void openAgain() { emit againAsked(); }
     Q_INVOKABLE void openNew(int nodes) { emit newAsked(nodes); }
     Q_INVOKABLE void make(raftarium::gui::NewClusterForm* form) { emit makeAsked(form); }
-    Q_INVOKABLE void openSaved(const QString& name) { emit savedAsked(name); }
+    Q_INVOKABLE void openSaved(const QString& name);
+    // `kind` is a CourseCatalog::Kind, and `source` is a name or a file.
+    Q_INVOKABLE void openCourseItem(int kind, const QString& source, int step = 0, bool onEtcd = false);
     // These apply to the local cluster that is open.
     Q_INVOKABLE void resetCluster() { emit resetRequested(); }
     Q_INVOKABLE void deleteCluster() { emit deleteRequested(); }
     Q_INVOKABLE void openRemote();  // connects to or joins the cluster in remoteForm(), which must be valid
     Q_INVOKABLE void cancelConnecting() { emit cancelRequested(); }
     Q_INVOKABLE void disconnectRemote() { emit disconnectRequested(); }
-    // Opens a typed, dropped or pasted path: a recording, a cluster folder, or files to read offline. If the path
-    // cannot be opened, unknownFound() follows.
+    // Opens a typed, dropped or pasted path. If it cannot be opened, unknownFound() follows.
     Q_INVOKABLE void openPath(const QString& path);
     Q_INVOKABLE void openPaths(const QStringList& paths);  // several paths must be data directories
     Q_INVOKABLE void restoreSnapshot(const QString& file) { emit snapshotFound(file); }
@@ -72,7 +74,7 @@ public:
     Q_INVOKABLE void forgetError() { say({}, {}); }
 
     // What became of it.
-    void say(const QString& asking, const QString& error);
+    Q_INVOKABLE void say(const QString& asking, const QString& error);
     void setConnecting(bool connecting);
     void showOpened(std::vector<RecentItem> things) { m_opened.show(std::move(things)); }
     void show(const PathInfo& seen, const QString& path);  // opens it, or hands it back
@@ -82,7 +84,9 @@ signals:
     void againAsked();
     void newAsked(int nodes);
     void makeAsked(raftarium::gui::NewClusterForm* form);
-    void savedAsked(const QString& name);
+    void requested(const raftarium::gui::OpenTarget& target);
+    void confirmationNeeded(const QString& loss);  // the window emits confirmed() if the user agrees
+    void confirmed();
     void resetRequested();
     void deleteRequested();
     void recordingSaved(const QString& file);
@@ -91,12 +95,9 @@ signals:
     void joinRequested();
     void cancelRequested();
     void disconnectRequested();
-    void recordingAsked(const QString& file);
-    void situationRequested(const QString& file);
-    void folderAsked(const QString& folder);                                  // of a cluster that is kept elsewhere
-    void filesRequested(const QStringList& paths, const QString& workspace);  // see Opening::openFiles()
-    void done();                                                              // something was opened
+    void done();  // something was opened
     void snapshotFound(const QString& file);
+    void keyFileFound(const QString& file);
     void unknownFound(const QString& path);
     void remoteInputNeeded(int input);  // a RemoteForm::Input
 

@@ -12,41 +12,43 @@
 
 namespace raftarium::gui {
 
-ExerciseHost::ExerciseHost(Session& session, WindowContent& content, std::unique_ptr<QSettings> store)
-    : m_session(session), m_content(content), m_runner(std::move(store)) {
-    m_runner.puzzle()->showIn(session);
-    connect(&m_runner, &ExerciseRunner::preparing, this, [this](const QString& title) {
-        m_grades.dropReplay();
-        takeWindow(title);
+ExerciseHost::ExerciseHost(WindowContent& content, std::unique_ptr<QSettings> store)
+    : m_session(content.visit().session), m_content(content), m_runner(std::move(store)) {
+    content.setExercises(m_runner);
+    m_runner.puzzle()->showIn(m_session);
+    connect(&m_runner, &ExerciseRunner::preparing, this, [this](const QString& title, bool isPuzzle) {
+        m_content.enter(isPuzzle ? WindowContent::Puzzle : WindowContent::Exercise, ExerciseTarget{m_runner.source()});
+        m_session.opening(title,
+                          isPuzzle ? QCoreApplication::translate("Exercises", "Preparing a cluster for this puzzle")
+                                   : QCoreApplication::translate("Exercises", "Preparing a cluster for this exercise"));
     });
     connect(&m_runner, &ExerciseRunner::clusterReady, this, &ExerciseHost::showCluster);
     connect(&m_runner, &ExerciseRunner::clusterEnded, this, &ExerciseHost::showEndOfAttempt);
     connect(&m_runner, &ExerciseRunner::left, this, [this] {
-        if (hasStudent() || m_session.phase() == Session::Empty) m_content.returnHome();
+        if (m_runner.active() || m_content.inPuzzle() || m_content.session()->phase() == Session::Empty)
+            m_content.leave();
     });
     connect(&m_runner, &ExerciseRunner::attemptKept, this, [this](const QString& recording) {
-        m_session.actions()->say(QCoreApplication::translate("Exercises", "Your attempt was kept in this file:"),
-                                 recording, false);
+        m_content.session()->actions()->say(
+            QCoreApplication::translate("Exercises", "Your attempt was kept in this file:"), recording, false);
     });
     connect(&m_grades, &GradeBook::replayRequested, this,
             [this](const QString& title, const QString& recording, qint64 atNs) {
-                const base::Status shown = showRecording(title, recording, atNs);
-                if (!shown) return m_grades.reportError(say(shown.error()));
-                m_runner.drop();
+                const base::Status shown = showRecording(WindowContent::Submission, title, recording, atNs);
+                if (!shown) m_grades.reportError(say(shown.error()));
             });
     connect(&m_grades, &GradeBook::closed, this, [this] {
-        if (!hasStudent() && (m_content.kind() == WindowContent::Kind::exercise || m_session.phase() == Session::Empty))
-            m_content.returnHome();
+        if (m_content.mode() == WindowContent::Submission || m_content.session()->phase() == Session::Empty)
+            m_content.leave();
     });
-    connect(&session, &Session::recordingRead, this, [this] {
+    connect(&m_session, &Session::recordingRead, this, [this] {
         if (const auto atNs = std::exchange(m_pendingSeekNs, std::nullopt)) pauseAt(*atNs);
     });
-    connect(&content, &WindowContent::closed, this, [this](WindowContent::Kind previous, WindowContent::Kind next) {
+    connect(&content, &WindowContent::visitEnded, this, [this] {
         m_recording.clear();
         m_pendingSeekNs.reset();
-        if (previous != WindowContent::Kind::exercise || next == previous) return;
-        m_runner.drop();
-        m_grades.dropReplay();
+        if (m_content.mode() != WindowContent::Exercise) m_runner.drop();
+        if (m_content.mode() != WindowContent::Submission) m_grades.dropReplay();
     });
 }
 
@@ -55,19 +57,15 @@ void ExerciseHost::retranslate() {
     m_grades.retranslate();
 }
 
-void ExerciseHost::takeWindow(const QString& title) {
-    m_content.replace(WindowContent::Kind::exercise);
-    m_session.opening(title, QCoreApplication::translate("Exercises", "Preparing a cluster for this exercise"));
-}
-
 void ExerciseHost::showCluster(const QString& cluster) {
     OpenRequest request;
     request.name = cluster.toStdString();
     request.mustExist = true;
-    m_content.link().open(request);
+    m_content.visit().link.open(request);
 }
 
-base::Status ExerciseHost::showRecording(const QString& title, const QString& file, observe::TimeNs atNs) {
+base::Status ExerciseHost::showRecording(WindowContent::Mode mode, const QString& title, const QString& file,
+                                         observe::TimeNs atNs) {
     if (file == m_recording) {
         if (m_pendingSeekNs) m_pendingSeekNs = atNs;
         pauseAt(atNs);
@@ -75,7 +73,7 @@ base::Status ExerciseHost::showRecording(const QString& title, const QString& fi
     }
     auto trace = observe::TraceReader::open(file.toStdString());
     if (!trace) return trace.error();
-    takeWindow(title);
+    m_content.enter(mode);
     m_recording = file;
     m_pendingSeekNs = atNs;
     m_session.startReplay(title, std::move(*trace));
@@ -84,9 +82,9 @@ base::Status ExerciseHost::showRecording(const QString& title, const QString& fi
 
 // The nodes are about to be killed, which would look like a crash. The recording ends before that.
 void ExerciseHost::showEndOfAttempt(const QString& recording, observe::TimeNs endNs) {
-    const base::Status shown = showRecording(m_runner.task()->title(), recording, endNs);
+    const base::Status shown = showRecording(WindowContent::Exercise, m_runner.task()->title(), recording, endNs);
     if (shown) return;
-    m_content.link().close();
+    m_content.visit().link.close();
     if (m_session.phase() == Session::Live) return pauseAt(endNs);
     m_session.fail(say(shown.error()));
 }

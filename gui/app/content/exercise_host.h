@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// ExerciseHost owns the exercise runner and the grade book, and shows their clusters and recordings in the window. The
-// user's own cluster is closed in the meantime and reopened afterward. Use it on the GUI thread.
+// ExerciseHost owns the exercise runner and the grade book, and shows their clusters and recordings in the window. Use
+// it on the GUI thread.
 #pragma once
 
 #include "gui/app/content/window_content.h"
@@ -18,18 +18,17 @@ namespace raftarium::gui {
 
 class ExerciseHost : public QObject {
 public:
-    // `store` may be null. The other arguments must outlive this.
-    ExerciseHost(Session& session, WindowContent& content, std::unique_ptr<QSettings> store);
+    // `store` may be null. `content` must outlive this.
+    ExerciseHost(WindowContent& content, std::unique_ptr<QSettings> store);
 
     ExerciseRunner& runner() { return m_runner; }
     GradeBook& grades() { return m_grades; }
     void retranslate();
 
 private:
-    bool hasStudent() { return m_runner.active() || m_runner.puzzle()->active(); }
-    void takeWindow(const QString& title);
     void showCluster(const QString& cluster);
-    base::Status showRecording(const QString& title, const QString& file, observe::TimeNs atNs);
+    base::Status showRecording(WindowContent::Mode mode, const QString& title, const QString& file,
+                               observe::TimeNs atNs);
     void showEndOfAttempt(const QString& recording, observe::TimeNs endNs);
     void pauseAt(observe::TimeNs atNs);
 

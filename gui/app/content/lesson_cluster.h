@@ -4,7 +4,6 @@
 // Gives each lesson, and each play of the laboratory, a new cluster of its own, and deletes it afterward. GUI thread.
 #pragma once
 
-#include "gui/app/content/second_cluster.h"
 #include "gui/app/content/window_content.h"
 #include "gui/teaching/laboratory/laboratory.h"
 #include "gui/teaching/lessons/lesson_player.h"
@@ -20,30 +19,21 @@ class LessonCluster : public QObject {
 
 public:
     // The arguments must outlive this.
-    LessonCluster(LessonPlayer& lessons, Laboratory& laboratory, WindowContent& content, Session& session,
-                  QObject* parent = nullptr);
-
-    // A side-by-side lesson shows its etcd cluster in `second`, which must outlive this.
-    void setSecondCluster(SecondCluster& second);
+    LessonCluster(LessonPlayer& lessons, Laboratory& laboratory, WindowContent& content);
 
 private:
-    enum class Guest { none, lesson, laboratory };
-    void open(Guest guest, control::CreateOptions cluster);
-    void leave();
+    void open(control::CreateOptions cluster, bool rewindable);
     void start();
     void openBeside(control::CreateOptions cluster);
     void removeBeside();
-    void drop();
-    void takeAway();
+    void endVisit();
 
     LessonPlayer& m_lessons;
     Laboratory& m_laboratory;
     WindowContent& m_content;
-    Session& m_session;
-    SecondCluster* m_second = nullptr;
-    std::string m_besideName;     // of the etcd cluster in a side-by-side lesson; empty if there is none
-    Guest m_guest = Guest::none;  // who has the cluster
-    std::string m_name;           // of the guest's cluster; empty: none is open
+    SessionSlot& m_visit;
+    std::string m_besideName;  // of the etcd cluster in a side-by-side lesson; empty if there is none
+    std::string m_name;        // empty if no cluster is open
 };
 
 }  // namespace raftarium::gui

@@ -11,17 +11,15 @@
 
 namespace raftarium::gui {
 
-LessonCopy::LessonCopy(LessonPlayer& lessons, Session& lessonSession, ClusterLink& link, const Session::Clock& clock,
-                       const std::string& historyFolder)
+LessonCopy::LessonCopy(LessonPlayer& lessons, WindowContent& content)
     : m_lessons(lessons),
-      m_lessonSession(lessonSession),
-      m_lessonLink(link),
-      m_session(clock, lessonSession.settings()),
-      m_second(m_session, clock, historyFolder) {
+      m_lessonSession(content.visit().session),
+      m_lessonLink(content.visit().link),
+      m_content(content),
+      m_session(content.copy().session),
+      m_link(content.copy().link) {
     control::ScratchCopy::deleteAbandoned();
-    m_session.setHistoryFolder(historyFolder);
     m_session.time()->allowAutoSpeed();
-    connect(m_session.actions(), &Actions::copied, &m_second, &SecondCluster::open);
     // The lesson may have frozen the timers for a discussion, and a rewind can go back into that time.
     const auto releaseTimers = [this] {
         if (m_exact) (void)m_link.cluster()->apply(control::holdTimers(false));
@@ -66,9 +64,9 @@ void LessonCopy::open() {
             m_lessons.replayedStep() > 0 ? m_lessons.replayedStep() : m_lessons.lessonRow().numberOf(m_lessons.step());
     m_ruleDisabled = false;
     m_wasPaused = m_lessonSession.time()->clusterPaused();
-    // The window changes its session before it changes its layout, so that the lesson's session keeps its view.
     m_open = true;
     emit changed();
+    m_content.showCopy(true);
     emit m_session.frameAdvanced();  // no frames come while it opens, so this one clears the views
     m_lessons.suspend();
 }
@@ -109,6 +107,7 @@ void LessonCopy::startCopy() {
 }
 
 void LessonCopy::fail(const QString& reason) {
+    if (!m_open) return;
     close();
     m_lessonSession.actions()->say(tr("The lesson’s cluster could not be copied: %1").arg(reason), {}, true);
 }
@@ -126,12 +125,11 @@ void LessonCopy::close() {
 void LessonCopy::deleteCopy() {
     if (!std::exchange(m_open, false)) return;
     ++m_closed;
-    emit changed();
+    if (m_content.mode() == WindowContent::LessonCopy) m_content.showCopy(false);
     m_copying = {};
-    m_second.close();
     m_link.close();
     m_copy.reset();
-    m_session.close();
+    m_content.copy().close();
 }
 
 }  // namespace raftarium::gui

@@ -6,7 +6,7 @@
 #pragma once
 
 #include "cluster/control/scratch_copy.h"
-#include "gui/app/content/second_cluster.h"
+#include "gui/app/content/window_content.h"
 #include "gui/teaching/lessons/lesson_player.h"
 
 #include <QObject>
@@ -23,26 +23,20 @@ class LessonCopy : public QObject {
     Q_OBJECT
     QML_ELEMENT
     QML_UNCREATABLE("created by the application")
-    Q_PROPERTY(raftarium::gui::Session* session READ session NOTIFY changed)      // null unless the copy is open
-    Q_PROPERTY(raftarium::gui::SecondCluster* second READ second NOTIFY changed)  // for its forks and branches
-    Q_PROPERTY(int step MEMBER m_step NOTIFY changed)                             // of the lesson's cluster, from 1
-    Q_PROPERTY(bool exact MEMBER m_exact NOTIFY changed)                          // see ScratchCopy
+    Q_PROPERTY(int step MEMBER m_step NOTIFY changed)     // of the lesson's cluster, from 1
+    Q_PROPERTY(bool exact MEMBER m_exact NOTIFY changed)  // see ScratchCopy
     // The stage showed an earlier moment than the one that was copied.
     Q_PROPERTY(bool showedPast MEMBER m_showedPast NOTIFY changed)
     Q_PROPERTY(bool ruleDisabled MEMBER m_ruleDisabled NOTIFY changed)  // a lesson may have restored its rule by now
     Q_PROPERTY(QString whyNot READ whyNot NOTIFY whyNotChanged)         // empty if open() can work
 
 public:
-    // `link` connects `lessonSession` to the lesson's cluster. All references must outlive this object.
-    LessonCopy(LessonPlayer& lessons, Session& lessonSession, ClusterLink& link, const Session::Clock& clock,
-               const std::string& historyFolder = {});
+    LessonCopy(LessonPlayer& lessons, WindowContent& content);  // both must outlive this object
     ~LessonCopy() override;
 
     Q_INVOKABLE void open();   // shows a notice if that is impossible or fails
     Q_INVOKABLE void close();  // deletes the copy, and returns to the lesson
 
-    Session* session() { return m_open ? &m_session : nullptr; }
-    SecondCluster* second() { return m_open ? &m_second : nullptr; }
     QString whyNot() const;
 
 signals:
@@ -58,10 +52,9 @@ private:
     LessonPlayer& m_lessons;
     Session& m_lessonSession;
     ClusterLink& m_lessonLink;
-    // The session is reused instead of deleted, because the window's models keep pointers into it.
-    Session m_session;
-    ClusterLink m_link{&m_session};
-    SecondCluster m_second;
+    WindowContent& m_content;
+    Session& m_session;
+    ClusterLink& m_link;
     std::future<base::Result<std::unique_ptr<control::ScratchCopy>>> m_copying;
     std::unique_ptr<control::ScratchCopy> m_copy;
     int m_step = 0;

@@ -53,8 +53,4 @@ ControlGroup {
         elide: Text.ElideNone
         font.pixelSize: Theme.smallSize
     }
-    Connections {
-        target: root.chaos
-        function onRefused(text: string) { root.session.actions.say(text, "", true) }
-    }
 }

@@ -19,6 +19,12 @@ Item {
     function askWipe(name: string) { members.askWipe(name) }
     function askRemove(name: string) { members.askRemove(name) }
     function askPresent() { presentDialog.open() }
+    // Calls `proceed` at once if `loss` is empty.
+    function confirmLoss(loss: string, proceed: var) {
+        lossDialog.body = loss
+        lossDialog.proceed = proceed
+        loss.length > 0 ? lossDialog.open() : proceed()
+    }
     function askDelete() { deleteDialog.open() }
     // A revision that is unknown, or one in the past, does not prove that the store is empty.
     function askReset() {
@@ -54,6 +60,19 @@ Item {
             branchDialog.number = number
             branchDialog.open()
         }
+    }
+    Connections {
+        target: root.opener
+        function onConfirmationNeeded(loss: string) { root.confirmLoss(loss, root.opener.confirmed) }
+    }
+    Dialog {
+        id: lossDialog
+        property var proceed: null
+        objectName: "lossDialog"
+        title: qsTr("Leave without saving?")
+        yes: qsTr("Leave")
+        danger: true
+        onAccepted: proceed.call()
     }
     Dialog {
         id: presentDialog

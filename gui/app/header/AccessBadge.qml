@@ -15,7 +15,6 @@ T.Button {
     required property RemoteAccess remote
     readonly property bool offline: session.phase === Session.Offline
     readonly property color ink: remote.writes ? Theme.color.danger : Theme.color.warning
-    signal writesRequested()
 
     objectName: "accessBadge"
     visible: offline || session.api.readOnly || remote.writes
@@ -28,12 +27,6 @@ T.Button {
     text: remote.writes ? qsTr("Writes allowed") : qsTr("Read-only")
     Accessible.name: text
     Accessible.description: hint.text
-    onClicked: {
-        if (remote.writes)
-            remote.writes = false
-        else if (!offline)
-            writesRequested()
-    }
 
     background: Rectangle {
         radius: height / 2

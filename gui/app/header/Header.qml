@@ -10,43 +10,32 @@ import Raftarium.Laboratory
 import Raftarium.Lessons
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Item {
     id: root
 
-    required property Session session
+    required property WindowContent content
+    required property CommandList commands
+    readonly property Session session: content.session
     required property Caption caption  // knows the leader
     property LessonPlayer lessons: null
-    property LessonCopy lessonCopy: null
     property Laboratory laboratory: null
-    property string workspace: "cluster"
+    property int workspace: WorkspaceNavigator.Stage
     property bool hasPostMortem: false
     property string postMortemVersion  // of the etcd cluster that the post-mortem shows
-    property bool controlsShown
-    property bool inspectorShown
-    property bool inspecting
     property bool comparesEngines  // each of the two clusters shows its own leader and term
-    signal menuAsked(Item beside)
-    signal sheetAsked()
-    signal controlsAsked()
-    signal inspectorAsked()
-    signal clusterMenuRequested(Item beside)
-    signal writesRequested()
-    signal saveAsked()  // the recording of this session
-    signal workspaceRequested(string name)
-
-    property WindowMode mode: WindowMode {}
     readonly property bool empty: session.phase === Session.Empty
     readonly property bool offline: session.phase === Session.Offline
-    readonly property bool stageShown: (workspace === "cluster" || mode.inLesson) && !offline
+    readonly property bool stageShown: workspace === WorkspaceNavigator.Stage || content.inLesson
     readonly property string etcdVersion: offline ? postMortemVersion : session.summary.etcdVersion
     readonly property string dataVerdict: lights.dataVerdict
-    readonly property var named: mode.inLesson ? lessons.mentionedValues : []
+    readonly property var named: content.inLesson ? lessons.mentionedValues : []
     readonly property real room: width / Theme.u / (Theme.dark ? 1 : 1.12)  // Projector's texts are larger
 
     function description(): string {
         const name = session.clusterName, files = session.offline
-        if (offline && files.postMortem && workspace === "cluster")
+        if (offline && files.postMortem && workspace === WorkspaceNavigator.PostMortem)
             return qsTr("%1 · %n data directories", "", files.paths.length).arg(name)
         if (offline)
             return files.postMortem ? name
@@ -64,6 +53,10 @@ Item {
 
     implicitHeight: 56 * Theme.u
 
+    // qmllint disable unqualified
+    LazyLoader { id: mainMenu; sourceComponent: CommandMenu { name: "main"; commands: root.commands } }
+    LazyLoader { id: clusterMenu; sourceComponent: CommandMenu { name: "cluster"; commands: root.commands } }
+    // qmllint enable unqualified
     RemoteAccess {
         id: remote
         session: root.session
@@ -78,11 +71,11 @@ Item {
             anchors.verticalCenter: parent.verticalCenter
             text: "☰"
             hint: qsTr("Menu")
-            onClicked: root.menuAsked(menuButton)
+            onClicked: mainMenu.load().popup(menuButton, 0, height)
         }
         TextLabel {
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.room > (root.mode.titled ? 1000 : root.etcdVersion.length > 0 ? 1450 : 1150)
+            visible: root.room > (root.content.titled ? 1000 : root.etcdVersion.length > 0 ? 1450 : 1150)
             text: "Raftarium"
             isData: true
             rightPadding: Theme.gap
@@ -93,11 +86,11 @@ Item {
         WorkspaceSwitch {
             objectName: "workspaceSwitch"
             anchors.verticalCenter: parent.verticalCenter
-            visible: !root.mode.titled || (root.mode.lessonWorkspace.length > 0 && root.workspace === "cluster")
-            current: root.workspace
+            visible: !root.content.titled || (command.offered && root.workspace === WorkspaceNavigator.Stage)
+            current: root.workspace === WorkspaceNavigator.PostMortem ? WorkspaceNavigator.Stage : root.workspace
             postMortem: root.hasPostMortem
             compact: root.room < 1000
-            onChosen: name => root.workspaceRequested(name)
+            command: root.commands.named("workspace")
         }
     }
     Row {
@@ -112,7 +105,7 @@ Item {
         readonly property real namePadding: 2 * Theme.gapLarge + 1.2 * Theme.bodySize  // around the name
         x: names.width + 1.5 * Theme.gap
         anchors.verticalCenter: parent.verticalCenter
-        visible: !root.mode.titled
+        visible: !root.content.titled
         spacing: Theme.gap
 
         // The version is more important than the description, but less important than the name.
@@ -135,7 +128,7 @@ Item {
             isData: text === root.session.clusterName
             Accessible.name: qsTr("Cluster menu")
             Accessible.description: text
-            onClicked: root.clusterMenuRequested(sourceName)
+            onClicked: clusterMenu.load().popup(sourceName, 0, height)
 
             TextLabel {
                 id: arrow
@@ -168,7 +161,7 @@ Item {
         MemberChooser {
             id: chooser
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.session.offline.postMortem && root.workspace === "keys"  // WAL has its own switch
+            visible: root.session.offline.postMortem && root.workspace === WorkspaceNavigator.Keys  // WAL has its own
             source: root.session.offline
         }
         AccessBadge {
@@ -176,7 +169,7 @@ Item {
             anchors.verticalCenter: parent.verticalCenter
             session: root.session
             remote: remote
-            onWritesRequested: root.writesRequested()
+            onClicked: root.commands.named("allowWrites").trigger("")
         }
         TextLabel {
             id: tls
@@ -197,13 +190,13 @@ Item {
     }
     Loader {
         id: guide
-        active: root.mode.titled
+        active: root.content.titled
         anchors.left: names.right
         anchors.leftMargin: Theme.gapLarge
         anchors.right: values.left
         anchors.rightMargin: Theme.gapLarge
         anchors.verticalCenter: parent.verticalCenter
-        sourceComponent: root.mode.breakRaft ? laboratoryHeader : root.mode.inPuzzle ? puzzleHeader : lessonHeader
+        sourceComponent: root.content.breakRaft ? laboratoryHeader : root.content.inPuzzle ? puzzleHeader : lessonHeader
 
         // qmllint disable unqualified
         Component {
@@ -222,7 +215,7 @@ Item {
         }
         Component {
             id: puzzleHeader
-            PuzzleHeader { puzzle: root.mode.puzzle }
+            PuzzleHeader { puzzle: root.content.puzzle }
         }
         // qmllint enable unqualified
     }
@@ -233,7 +226,7 @@ Item {
         session: root.session
         caption: root.caption
         named: root.comparesEngines ? [] : root.named
-        ruleOff: root.mode.inLesson && root.lessons.ruleDisabled
+        ruleOff: root.content.inLesson && root.lessons.ruleDisabled
         maxWidth: buttons.x - guide.x - guide.implicitWidth - 2 * Theme.gapLarge
     }
     StatusPill {
@@ -241,7 +234,7 @@ Item {
         objectName: "statusPill"
         x: buttons.x - width - Theme.gap
         anchors.verticalCenter: parent.verticalCenter
-        visible: !root.mode.titled
+        visible: !root.content.titled
                  && (root.offline || root.session.phase === Session.Live || root.session.phase === Session.Replay)
         session: root.session
         caption: root.caption
@@ -260,69 +253,61 @@ Item {
             id: lights
             anchors.verticalCenter: parent.verticalCenter
             visible: root.session.invariants.broken
-                     || (root.mode.inLesson ? root.named.includes("checks")
+                     || (root.content.inLesson ? root.named.includes("checks")
                                             : dataIsWrong || root.stageShown && !root.empty)
             session: root.session
-            maxTextWidth: ((root.room > 1150 || !root.stageShown) && !root.mode.titled ? 14 : 3) * Theme.bodySize
-            onSaveAsked: root.saveAsked()
+            maxTextWidth: ((root.room > 1150 || !root.stageShown) && !root.content.titled ? 14 : 3) * Theme.bodySize
+            onSaveAsked: root.commands.run(root.commands.named("recording"), null)
         }
-        PushButton {
-            readonly property string whyNot: root.lessonCopy?.whyNot ?? ""
-
+        CommandButton {
             objectName: "tryItYourself"
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.mode.inLesson && root.lessonCopy !== null
-            opacity: whyNot.length > 0 ? 0.45 : 1  // a click then says why
+            command: root.commands.named("tryIt")
+            visible: command.offered
+            enabled: true  // a click says why not
+            opacity: command.available ? 1 : 0.45
             small: true
             letters: Theme.bodySize
-            text: root.room < 1100 ? qsTr("Try it") : qsTr("Try it yourself")
-            hint: whyNot || qsTr("Experiment on a copy of this cluster, and then return to this step")
-            onClicked: root.lessonCopy.open()
+            text: root.room < 1100 ? qsTr("Try it") : command.title
         }
         ShareButton {
             anchors.verticalCenter: parent.verticalCenter
             // In a small window, the warning about a disabled rule needs the room. The menu still offers sharing.
-            visible: sharing || (root.mode.inLesson && !(values.ruleOff && root.room < 1400))
+            visible: sharing || (root.content.inLesson && !(values.ruleOff && root.room < 1400))
             small: root.room < 1260
             live: root.lessons?.live ?? null
         }
-        PushButton {
+        CommandButton {
             objectName: "faultsButton"
             anchors.verticalCenter: parent.verticalCenter
-            visible: root.stageShown && root.session.phase !== Session.Replay && !root.mode.inPuzzle
-            small: root.room < 1150 || root.mode.titled
+            visible: root.stageShown && command.offered
+            small: root.room < 1150 || root.content.titled
             letters: Theme.bodySize
-            checked: root.controlsShown && !root.inspecting
-            text: qsTr("Faults")
-            hint: qsTr("Set the faults of links and disks, the pace and the load (C)")
-            onClicked: root.controlsAsked()
+            command: root.commands.named("faults")
         }
-        PushButton {
+        CommandButton {
             objectName: "inspectButton"
             anchors.verticalCenter: parent.verticalCenter
             visible: root.stageShown
-            small: root.room < 1150 || root.mode.titled
+            small: root.room < 1150 || root.content.titled
             letters: Theme.bodySize
-            checked: root.inspectorShown
-            text: qsTr("Inspect")
-            hint: qsTr("Open the inspector (I), or expand it to two tabs (X)")
-            onClicked: root.inspectorAsked()
+            command: root.commands.named("inspect")
         }
         IconButton {
-            visible: !root.mode.inLesson && !root.mode.inPuzzle  // a lesson's values need the room, and the menu has this too
+            visible: !leave.visible  // the menu has this too
             text: "?"
             hint: qsTr("Keyboard shortcuts (?)")
-            onClicked: root.sheetAsked()
+            onClicked: root.commands.named("shortcuts").trigger("")
         }
         IconButton {
+            id: leave
+            readonly property Command command: root.commands.named("leave")
             objectName: "lessonLeave"
-            visible: root.mode.titled
+            visible: root.content.titled || (root.content.waitingCluster.length > 0
+                && (root.content.mode === WindowContent.Recording || root.content.mode === WindowContent.Files))
             text: "✕"
-            hint: root.mode.breakRaft ? qsTr("Leave Break Raft and return to your cluster")
-                : root.mode.inPuzzle ? qsTr("Leave the puzzle and return to your cluster")
-                : qsTr("Leave the lesson and return to your cluster. Your progress is saved.")
-            onClicked: root.mode.breakRaft ? root.laboratory.leave()
-                     : root.mode.inPuzzle ? root.mode.puzzle.leave() : root.lessons.leave()
+            hint: command.hint
+            onClicked: command.trigger("")
         }
     }
 }

@@ -14,7 +14,8 @@ Rectangle {
 
     required property Session session
     required property Caption caption
-    property string workspace: "cluster"
+    property int workspace: WorkspaceNavigator.Stage
+    readonly property bool inKeys: workspace === WorkspaceNavigator.Keys
     property bool remote: false  // a remote member that does not respond may still be up
     property real room: 0
     property real versionWidth: 0  // of the etcd version next to the cluster's name
@@ -24,15 +25,16 @@ Rectangle {
     readonly property bool past: live && session.player.past
     readonly property bool paused: session.time.showsPausedCluster
     readonly property bool unreachable: live && nodes.count === 0 && nodes.unreachable > 0
-    readonly property bool stale: live && workspace === "keys" && !session.summary.hasQuorum
-    readonly property bool aboveStage: workspace === "cluster" && !offline
+    readonly property bool stale: live && inKeys && !session.summary.hasQuorum
+    readonly property bool aboveStage: workspace === WorkspaceNavigator.Stage
     readonly property real inset: 12 * Theme.u
     // The parts are listed in order of importance.
     readonly property var wanted: {
         if (offline)
-            return session.offline.readable && workspace !== "cluster" ? [phase, revision] : [phase, idle]
-        return workspace === "cluster" ? [leader, term, commit, revision, phase, running]
-                                       : [phase, workspace === "keys" ? revision : term, leader, running]
+            return session.offline.readable && workspace !== WorkspaceNavigator.PostMortem
+                   ? [phase, revision] : [phase, idle]
+        return aboveStage ? [leader, term, commit, revision, phase, running]
+                          : [phase, inKeys ? revision : term, leader, running]
     }
     readonly property var parts: {
         let used = 2 * inset

@@ -7,16 +7,17 @@ pragma ComponentBehavior: Bound
 import QtQuick
 import QtQuick.Templates as T
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Rectangle {
     id: root
 
-    property string current
+    required property Command command  // its keys are in the order of the segments
+    property int current
     property bool postMortem: false
     property bool compact: false
     readonly property var names: ["cluster", "keys", "wal"]
     readonly property var titles: [postMortem ? qsTr("Post-mortem") : qsTr("Cluster"), qsTr("Keys"), qsTr("WAL")]
-    signal chosen(string name)
 
     implicitWidth: row.width + 2 * row.x
     implicitHeight: Theme.controlHeight + 2
@@ -39,7 +40,7 @@ Rectangle {
                 id: segment
 
                 required property int index
-                readonly property bool selected: root.names[index] === root.current
+                readonly property bool selected: index === root.current
 
                 objectName: `workspace-${root.names[index]}`
                 width: Math.round(Theme.bodySize * (index === 0 ? (root.compact ? 5.6 : 6.8) : root.compact ? 3.2 : 4))
@@ -51,7 +52,7 @@ Rectangle {
                 Accessible.name: text
                 Accessible.selected: selected
                 Keys.onReturnPressed: clicked()
-                onClicked: root.chosen(root.names[index])
+                onClicked: root.command.trigger(root.command.keys[index])
 
                 background: Rectangle {
                     radius: Theme.radiusSmall
@@ -71,7 +72,7 @@ Rectangle {
                 }
 
                 Hint {
-                    text: `Ctrl+${segment.index + 1}`
+                    text: root.command.keys[segment.index]
                     isData: true
                     shown: segment.hovered
                 }

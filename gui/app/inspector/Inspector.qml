@@ -1,17 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The panels at the right, one tab each, or two side by side. A panel keeps its state from when it is first shown, wherever it
-// stands; while another one is shown it is hidden, and does no work.
+// The panels at the right, one tab each, or two side by side. A panel keeps its state until its cluster is closed, wherever it
+// is; while another one is shown it is hidden, and does no work.
 //
 // Whoever wants a tab opened says session.selection.openTab("wal"): the tab shows what is selected. Of two tabs the one that
 // asked stays. A panel that can show a recording says so: readonly property bool replays: true.
 import QtQuick
+import QtQuick.Templates as T
 import Raftarium.Keys
 import Raftarium.Models
 import Raftarium.Panels
 import Raftarium.Theme
 import Raftarium.Wal
+import Raftarium.Widgets
 
 Item {
     id: root
@@ -21,6 +23,7 @@ Item {
     property int current: 0    // place in `tabs`
     property int beside: -1    // of a second one at its right; -1: none
     property bool wide: false  // there is room for two
+    property bool arranging: false  // a lesson is opening a tab
     property bool guided: false  // a lesson or Break Raft is open, so other workspaces are unavailable
     readonly property bool two: wide && beside >= 0 && beside !== current
     // In the order of tabNames() in options.cpp.
@@ -28,6 +31,7 @@ Item {
     readonly property var titles: [qsTr("Node"), qsTr("Log"), qsTr("Keys"), qsTr("Watches"), qsTr("Leases"), qsTr("WAL"),
                                    qsTr("Storage"), qsTr("Members"), qsTr("Security"), qsTr("Console"), qsTr("Rules")]
     readonly property real foot: selected.height + Theme.gap * 1.5
+    readonly property bool stepping: first.stepping || second.stepping  // through the tabs, by arrow keys
     property bool atRight: false  // the pointer is over the second one, or was there last
 
     function open(name: string) {
@@ -45,6 +49,13 @@ Item {
         if (right || (two && tab === beside))
             beside = right ? tab : current
         current = left
+        if (tabs[tab] === "console" && !stepping)
+            focusConsole()
+    }
+    function request(tab: int) {
+        session.selection.openTab(tabs[tab])
+        if (tabs[tab] === "console")
+            focusConsole()
     }
     // To the tab after (1) or before (-1).
     function step(by: int) {
@@ -76,7 +87,11 @@ Item {
     }
     Later {
         id: consoleFocus  // a popup that is closing may still move the focus
-        onDue: consolePage.shown?.focusInput()
+        onDue: {
+            const inDialog = Array.from(root.T.Overlay.overlay?.children ?? []).some(popup => popup.activeFocus)
+            if (consolePage.visible && !inDialog)
+                consolePage.shown?.focusInput()
+        }
     }
 
     InspectorSide {
@@ -119,17 +134,24 @@ Item {
         width: Math.floor(first.width - 2 * Theme.gapLarge)  // so that nothing is cut at the edge
         height: first.height - y - Theme.gapLarge * 0.75
     }
-    Page { tab: 0; panel: NodePanel { session: root.session } }
-    Page { tab: 1; panel: LogPanel { session: root.session } }
-    Page { tab: 2; asksCluster: true; panel: KeysPanel { session: root.session } }
-    Page { tab: 3; asksCluster: true; panel: WatchesPanel { session: root.session } }
-    Page { tab: 4; asksCluster: true; panel: LeasesPanel { session: root.session } }
-    Page { tab: 5; asksCluster: true; panel: WalPanel { session: root.session } }
-    Page { tab: 6; asksCluster: true; panel: StoragePanel { session: root.session; offersOverview: !root.guided } }
-    Page { tab: 7; panel: MembersPanel { session: root.session } }
-    Page { tab: 8; panel: SecurityPanel { session: root.session } }
-    Page { id: consolePage; tab: 9; panel: ConsolePanel { session: root.session; offersExamples: !root.guided } }
-    Page { tab: 10; panel: RulebookPanel { session: root.session } }
+    Page { tab: 0; panel: NodePanel { session: (parent as SessionScope).session } }
+    Page { tab: 1; panel: LogPanel { session: (parent as SessionScope).session } }
+    Page { tab: 2; asksCluster: true; panel: KeysPanel { session: (parent as SessionScope).session } }
+    Page { tab: 3; asksCluster: true; panel: WatchesPanel { session: (parent as SessionScope).session } }
+    Page { tab: 4; asksCluster: true; panel: LeasesPanel { session: (parent as SessionScope).session } }
+    Page { tab: 5; asksCluster: true; panel: WalPanel { session: (parent as SessionScope).session } }
+    Page { tab: 6; asksCluster: true; panel: StoragePanel { session: (parent as SessionScope).session; offersOverview: !root.guided } }
+    Page { tab: 7; panel: MembersPanel { session: (parent as SessionScope).session } }
+    Page { tab: 8; panel: SecurityPanel { session: (parent as SessionScope).session } }
+    Page {
+        id: consolePage
+        readonly property var typedInto: visible && root.session.controllable ? shown : null
+        tab: 9
+        panel: ConsolePanel { session: (parent as SessionScope).session; offersExamples: !root.guided }
+        // A lesson that only shows the output keeps the arrow keys.
+        onTypedIntoChanged: if (typedInto && !root.arranging && !root.stepping) root.focusConsole()
+    }
+    Page { tab: 10; panel: RulebookPanel { session: (parent as SessionScope).session } }
 
     LazyLoader {
         id: selected

@@ -20,8 +20,9 @@ Item {
 
     clip: true
 
-    LazyLoader {
+    SessionLoader {
         id: loader
+        session: root.session
         anchors.fill: parent
         anchors.bottomMargin: expand.visible ? expand.height + Theme.gapSmall : 0
         needed: root.visible

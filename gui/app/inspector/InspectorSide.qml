@@ -3,6 +3,7 @@
 
 // One of the two cards of the inspector: its tabs, and under them the place of a panel.
 import QtQuick
+import Raftarium.App
 import Raftarium.Theme
 
 Card {
@@ -13,6 +14,7 @@ Card {
     property bool canSplit: false
     property bool split: false
     readonly property real bodyY: strip.height + Theme.gap * 1.5
+    readonly property bool stepping: (strip.item as TabStrip)?.moving ?? false
     signal chosen(int tab)
     signal besideAsked()
     signal entered()  // by the pointer

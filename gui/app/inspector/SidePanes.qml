@@ -13,9 +13,10 @@ import Raftarium.Widgets
 T.SplitView {
     id: root
 
-    required property Session session
+    readonly property Session session: content.session
+    required property CommandList commands
     required property LessonPlayer lessons  // may be null
-    required property WindowMode mode
+    required property WindowContent content
     required property Panes panes
     property bool presenting: false
     property bool guided: false  // the user cannot leave for another workspace
@@ -24,7 +25,6 @@ T.SplitView {
     property alias tabBeside: inspectorPane.beside
     readonly property Inspector inspector: inspectorPane
 
-    signal endPresentationRequested()
     signal otherScreenRequested()
 
     visible: !panes.stageAlone && (panes.inspectorShown || (panes.feedShown && !panes.inspecting) || presenting)
@@ -41,10 +41,10 @@ T.SplitView {
         sourceComponent: PresenterNotes {
             presenting: root.presenting
             session: root.session
-            mode: root.mode
+            content: root.content
             lessons: root.lessons
             otherScreen: Application.screens.length > 1
-            onEnded: root.endPresentationRequested()
+            commands: root.commands
             onMoved: root.otherScreenRequested()
         }
     }

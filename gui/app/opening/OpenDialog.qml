@@ -30,7 +30,7 @@ T.Popup {
             return saved.chosen.length > 0 ? "" : qsTr("Choose a cluster.")
         if (page === OpenDialog.File)
             return browser.canOpen ? ""
-                                   : qsTr("Choose a situation, a recording, a WAL, a snapshot or a cluster folder.")
+                                   : qsTr("Choose a file or folder.")
         return page === OpenDialog.NewCluster ? form.validationError : opener.remoteForm.validationError
     }
 
@@ -40,6 +40,8 @@ T.Popup {
         root.page = page
         open()
         focusPage()
+        if (!browser.text.endsWith("/"))
+            browser.field.selectAll()  // typing replaces the previous file
     }
     function showSnapshot(path: string) {
         form.snapshot = path
@@ -189,8 +191,9 @@ T.Popup {
                     TextLabel {
                         id: about
                         width: parent.width
-                        text: qsTr("Open a situation, a recording, a snapshot, a cluster folder, or a WAL or data "
-                            + "directory from Raftarium or etcd. For a post-mortem, open the parent folder of several "
+                        text: qsTr("Open a situation, recording, lesson, puzzle, exercise, schedule, snapshot, WAL, "
+                            + "data directory, cluster folder, key export or zip archive of submissions. "
+                            + "For a post-mortem, open the parent folder of several "
                             + "data directories. %1 The original is never modified.")
                             .arg(Platform.inBrowser ? qsTr("The list starts in the shared folder.")
                                                     : qsTr("You can also drag a file or folder onto the window."))

@@ -1,13 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This item hosts the ways to open something: the Open dialog, its shortcut, and drag and drop.
+// This item hosts the ways to open something: the Open dialog, its commands, and drag and drop.
 import QtQuick
 import Raftarium.App
 import Raftarium.Files
 import Raftarium.Models
 import Raftarium.Panels
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Item {
     id: root
@@ -15,17 +16,83 @@ Item {
     required property Session session
     required property ClusterOpener opener
 
-    readonly property alias rights: remoteAccess
+    property bool freePlay: true
+    readonly property CommandGroup group: commands
     readonly property OpenDialog dialog: openDialog.item as OpenDialog  // null until it is first shown
 
     function show(page: int) { openDialog.load().show(page) }
-    function saveSnapshot() { snapshotDialog.load().ask() }
-    function saveSituation() {
-        situationFile.text = session.rewind.suggestedFile()
-        situation.open()
-        situationFile.forceActiveFocus()
+
+    CommandGroup {
+        id: commands
+        title: qsTr("Open")
+
+        Command {
+            name: "saveSituation"
+            title: qsTr("Save situation…")
+            hint: qsTr("Save this moment in one file, which reopens paused, here or on another computer")
+            menus: ["cluster"]
+            when: root.freePlay && root.session.rewind.canSave
+            onTriggered: {
+                situationFile.text = root.session.rewind.suggestedFile()
+                situation.open()
+                situationFile.forceActiveFocus()
+            }
+        }
+        Command {
+            name: "saveSnapshot"
+            title: qsTr("Save a snapshot…")
+            menus: ["cluster"]
+            when: root.session.controllable
+            onTriggered: snapshotDialog.load().ask()
+        }
+        Command { name: "newFive"; title: qsTr("New five-node cluster"); onTriggered: root.opener.openNew(5) }
+        Command {
+            name: "new"
+            title: qsTr("New cluster…")
+            menus: ["cluster"]
+            onTriggered: root.show(OpenDialog.NewCluster)
+        }
+        Command { name: "saved"; title: qsTr("A saved cluster…"); onTriggered: root.show(OpenDialog.Saved) }
+        Command {
+            name: "open"
+            title: qsTr("Open…")
+            words: qsTr("file folder recording WAL snapshot situation lesson exercise puzzle")
+            keys: ["Ctrl+O"]
+            menus: ["main", "cluster"]
+            onTriggered: root.show(OpenDialog.File)
+        }
+        Command {
+            name: "recent"
+            title: qsTr("Open recent")
+            menus: ["cluster"]
+            when: root.opener.opened.count > 0
+            choices: () => Array.from(root.opener.lately(), item => ({
+                title: item.title, isData: true, words: item.place, hint: item.place !== item.title ? item.place : "",
+                run: () => root.opener.openThing(item)}))
+        }
+        Command {
+            name: "connect"
+            title: qsTr("Connect to a running etcd…")
+            menus: ["main", "cluster"]
+            onTriggered: root.show(OpenDialog.Address)
+        }
+        Command {
+            name: "disconnect"
+            title: qsTr("Disconnect")
+            menus: ["cluster"]
+            when: remoteAccess.guest
+            onTriggered: root.opener.disconnectRemote()
+        }
+        Command {
+            name: "allowWrites"
+            title: qsTr("Allow writes to this cluster")
+            hint: qsTr("A remote cluster is read-only until you allow writes")
+            menus: ["cluster"]
+            when: remoteAccess.guest
+            checked: remoteAccess.writes
+            onTriggered: checked ? remoteAccess.writes = false : writing.open()
+        }
     }
-    function askToWrite() { writing.open() }
 
     // qmllint disable unqualified
     LazyLoader {
@@ -76,7 +143,6 @@ Item {
         onAccepted: remoteAccess.writes = true
     }
     RemoteAccess { id: remoteAccess; session: root.session }
-    Shortcut { sequence: "Ctrl+O"; onActivated: root.dialog?.opened ? root.dialog.close() : root.show(OpenDialog.File) }
     Connections {
         target: root.opener
         function onChanged() {
@@ -116,7 +182,7 @@ Item {
             }
             TextLabel {
                 anchors.horizontalCenter: parent.horizontalCenter
-                text: qsTr("A situation, a recording, a snapshot, a WAL, data directories or a cluster folder")
+                text: qsTr("A situation, recording, lesson, puzzle, snapshot, WAL or data directory")
                 quiet: true
             }
         }

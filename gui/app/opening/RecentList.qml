@@ -19,7 +19,8 @@ Column {
         [PathKind.Cluster]: qsTr("cluster"), [PathKind.Recording]: qsTr("recording"),
         [PathKind.Log]: qsTr("offline"), [PathKind.Address]: qsTr("remote"),
         [PathKind.Snapshot]: qsTr("snapshot"), [PathKind.Folder]: qsTr("post-mortem"),
-        [PathKind.Situation]: qsTr("situation")
+        [PathKind.Situation]: qsTr("situation"), [PathKind.Lesson]: qsTr("lesson"),
+        [PathKind.Exercise]: qsTr("exercise or puzzle"), [PathKind.Schedule]: qsTr("schedule")
     })
 
     visible: any
@@ -65,6 +66,7 @@ Column {
             TextLabel {
                 id: kind
                 anchors { right: parent.right; rightMargin: Theme.gap; verticalCenter: parent.verticalCenter }
+                width: Math.min(implicitWidth, 0.4 * root.width)
                 text: root.kinds[line.row.kind] ?? ""
                 quiet: true
                 font.pixelSize: Theme.smallSize

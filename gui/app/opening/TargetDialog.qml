@@ -13,6 +13,7 @@ Dialog {
     id: root
 
     required property ClusterOpener opener
+    signal localChosen(string cluster)
 
     function ask(target: WriteTarget) {
         chooser.begin(target, opener.lately())
@@ -51,7 +52,10 @@ Dialog {
 
                     text: modelData
                     isData: true
-                    onClicked: chooser.useLocal(modelData)
+                    onClicked: {
+                        root.localChosen(modelData)
+                        chooser.useLocal(modelData)
+                    }
                 }
             }
         }

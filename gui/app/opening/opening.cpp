@@ -9,11 +9,13 @@
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/cluster_lock.h"
+#include "cluster/exercise/exercise_file.h"
+#include "cluster/laboratory/find_schedule.h"
+#include "cluster/lesson/library.h"
 #include "cluster/observe/trace/trace_file.h"
 #include "gui/session/models/offline_paths.h"
 #include "gui/session/models/on_pool.h"
 #include "gui/session/models/text/say.h"
-#include "gui/teaching/exercises/student/exercise_runner.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -25,7 +27,6 @@ namespace raftarium::gui {
 
 namespace {
 
-constexpr int kLookBackEachMs = 2000;
 const QString kOpenedKey = QStringLiteral("opened");
 
 // Copies a cluster from another folder, so that the original is unchanged. Its ports may already be in use here.
@@ -44,6 +45,14 @@ base::Result<std::string> copyOf(const QString& folder) {
     return name;
 }
 
+bool hasErrors(const OpenTarget& target) {
+    if (const auto* one = std::get_if<LessonTarget>(&target)) return !lesson::findLesson(one->source.toStdString());
+    if (const auto* one = std::get_if<ScheduleTarget>(&target))
+        return !laboratory::findSchedule(one->source.toStdString());
+    const auto* one = std::get_if<ExerciseTarget>(&target);
+    return one != nullptr && !exercise::findExercise(one->source.toStdString());
+}
+
 // The cluster is named after the file, as far as a cluster's name allows.
 base::Result<std::string> clusterOfSituation(const QString& file) {
     constexpr qsizetype kMaxStemLength = 34;
@@ -59,41 +68,31 @@ base::Result<std::string> clusterOfSituation(const QString& file) {
 }  // namespace
 
 Opening::Opening(const Parts& parts, OpenRequest asked, std::unique_ptr<QSettings> store)
-    : m_parts(parts), m_asked(std::move(asked)), m_store(std::move(store)) {
+    : m_parts(parts), m_freePlay(parts.content.freePlay()), m_asked(std::move(asked)), m_store(std::move(store)) {
     listen();
     listenToVisit();
     listenToRemoteForm();
     if (m_store) m_opened = m_store->value(kOpenedKey).toStringList();
     m_parts.opener.showOpened(recentItems(m_opened));
-    connect(&m_parts.session, &Session::phaseChanged, this, [this] {
-        m_beginNs = 0;
-        m_toldOfBeginning = false;
-    });
-    connect(&m_looks, &QTimer::timeout, this, &Opening::checkHistoryStart);
-    m_looks.start(kLookBackEachMs);
-}
-
-// The history drops its oldest events if the session is very long or the disk is full. Notify the user once.
-void Opening::checkHistoryStart() {
-    const observe::History& history = m_parts.session.history();
-    if (m_toldOfBeginning || history.size() == 0) return;
-    const observe::TimeNs begin = history.beginNs();
-    const bool shorter = m_beginNs != 0 && begin > m_beginNs;
-    if (m_beginNs == 0 || begin < m_beginNs) m_beginNs = begin;
-    if (history.fileStatus() && !shorter) return;
-    m_toldOfBeginning = true;
-    const QString why = history.fileStatus() ? QString() : say(history.fileStatus().error());
-    m_parts.session.actions()->say(
-        why.isEmpty() ? tr("This session is too long to keep in full, so the earliest events are no longer available.")
-                      : tr("The earliest events are no longer available: %1").arg(why),
-        {}, true);
 }
 
 void Opening::listen() {
     ClusterOpener* const opener = &m_parts.opener;
     connect(opener, &ClusterOpener::againAsked, this, [this] {
-        // The call replaces m_again, so it must run on a copy.
-        if (const auto again = m_again) again();
+        // Opening replaces the slot's target, so this needs a copy.
+        if (const auto target = m_parts.content.shown().target) (void)open(*target);
+    });
+    connect(opener, &ClusterOpener::requested, this, &Opening::request);
+    connect(opener, &ClusterOpener::confirmed, this, [this] {
+        if (const auto target = std::exchange(m_unconfirmed, {})) (void)open(*target);
+    });
+    // Whatever was requested earlier and is still loading must not replace the new content.
+    connect(&m_parts.content, &WindowContent::visitEnded, this, [this, opener] {
+        cancelConnecting();
+        m_captionRead.cancel();
+        m_copying.cancel();
+        opener->say({}, {});
+        emit opener->done();
     });
     connect(opener, &ClusterOpener::newAsked, this, [this](int nodes) {
         control::CreateOptions options = m_asked.create;
@@ -103,66 +102,104 @@ void Opening::listen() {
     });
     connect(opener, &ClusterOpener::makeAsked, this,
             [this](const NewClusterForm* form) { openNew(form->options(), form->snapshotPath()); });
-    connect(opener, &ClusterOpener::savedAsked, this, [this](const QString& name) {
-        OpenRequest request;
-        request.name = name.toStdString();
-        request.mustExist = true;
-        openCluster(request);
-    });
-    connect(opener, &ClusterOpener::recordingAsked, this, [this](const QString& file) {
-        if (const base::Status opened = openRecording(file); !opened) fail(say(opened.error()));
-    });
     connect(opener, &ClusterOpener::resetRequested, this, &Opening::resetCluster);
     connect(opener, &ClusterOpener::deleteRequested, this, &Opening::deleteCluster);
     connect(opener, &ClusterOpener::recordingSaved, this, [this](const QString& file) {
         remember({PathKind::Recording, QFileInfo(file).absoluteFilePath(), {}});
     });
-    connect(opener, &ClusterOpener::folderAsked, this, [this](const QString& folder) { openCopy(folder, copyOf); });
-    connect(opener, &ClusterOpener::situationRequested, this, &Opening::openSituation);
-    connect(opener, &ClusterOpener::filesRequested, this, [this](const QStringList& paths, const QString& workspace) {
-        if (const base::Status opened = openFiles(paths, workspace); !opened) fail(say(opened.error()));
+    connect(&m_freePlay.link, &ClusterLink::opened, this, [this] {
+        if (m_freePlay.link.visiting()) remember(m_visited);
+        if (!m_freePlay.hasLocalCluster()) return;
+        m_freePlay.session.settings()->setCluster(m_freePlay.session.clusterName());
+        remember({PathKind::Cluster, m_freePlay.session.clusterName(), {}});
     });
-    connect(&m_parts.content.link(), &ClusterLink::opened, this, [this] {
-        const QString name = m_parts.session.clusterName();
-        if (m_parts.content.kind() == WindowContent::Kind::learner) remember(m_visited);
-        if (m_parts.content.kind() != WindowContent::Kind::local) return;
-        m_parts.settings.setCluster(name);
-        remember({PathKind::Cluster, name, {}});
+    connect(&m_parts.content.visit().session, &Session::recordingRead, this, [this](const QString& error) {
+        if (!error.isEmpty()) m_parts.content.session()->actions()->say(error, {}, true);
     });
-    connect(&m_parts.session, &Session::recordingRead, this, [this](const QString& error) {
-        if (!error.isEmpty()) m_parts.session.actions()->say(error, {}, true);
-    });
+}
+
+void Opening::request(const OpenTarget& target) {
+    const auto* const cluster = std::get_if<OpenRequest>(&target);
+    const bool replacesFreePlay = cluster != nullptr
+                                      ? !isFreePlay(*cluster) && !ExerciseRunner::isExerciseCluster(cluster->name)
+                                      : std::holds_alternative<control::ConnectRequest>(target) ||
+                                            std::holds_alternative<CopyTarget>(target) ||
+                                            std::holds_alternative<JoinTarget>(target);
+    const QString loss = m_parts.content.lossOnClosing(replacesFreePlay);
+    if (loss.isEmpty() || hasErrors(target)) return (void)open(target);
+    m_unconfirmed = target;
+    emit m_parts.opener.confirmationNeeded(loss);
+}
+
+base::Status Opening::open(const OpenTarget& target) {
+    m_parts.opener.forgetError();
+    if (isWindowEmpty()) m_freePlay.target = target;
+    base::Status started = std::visit([this](const auto& one) { return start(one); }, target);
+    // The messages for the authors of YAML files exist only in English.
+    if (!started)
+        fail(started.error().said ? say(started.error()) : tr("Opening failed: %1").arg(say(started.error())));
+    return started;
 }
 
 // If something is already open, it stays open and the window shows the error.
 void Opening::fail(const QString& text) {
     m_parts.opener.say({}, text);
-    if (!somethingIsOpen()) m_parts.session.fail(text);
+    if (isWindowEmpty()) m_freePlay.session.fail(text);
 }
 
-bool Opening::somethingIsOpen() const {
-    const Session::Phase phase = m_parts.session.phase();
-    return phase == Session::Live || phase == Session::Replay || phase == Session::Offline;
+bool Opening::isWindowEmpty() const {
+    const Session::Phase phase = m_freePlay.session.phase();
+    return m_parts.content.mode() == WindowContent::FreePlay && (phase == Session::Empty || phase == Session::Failed);
 }
 
-void Opening::remember(const RecentItem& item) {
-    if (item.place.isEmpty()) return;
-    m_opened = withRecentItem(m_opened, item).mid(0, kRemembered);
+bool Opening::isFreePlay(const OpenRequest& request) const {
+    return m_freePlay.hasLocalCluster() && request.name == m_freePlay.link.request().name;
+}
+
+void Opening::saveRecent(const QStringList& items) {
+    m_opened = items;
     if (m_store) m_store->setValue(kOpenedKey, m_opened);
     m_parts.opener.showOpened(recentItems(m_opened));
 }
 
-void Opening::openCluster(const OpenRequest& request) {
-    if (ExerciseRunner::isExerciseCluster(request.name)) {
-        m_parts.content.replace(WindowContent::Kind::none);
-        emit m_parts.opener.done();
-        emit exerciseClusterRequested(request.name);
-        return;
-    }
-    m_again = [this, request] { openCluster(request); };
-    m_parts.opener.say({}, {});
-    m_parts.content.openCluster(request);
+void Opening::remember(const RecentItem& item) {
+    if (!item.place.isEmpty()) saveRecent(withRecentItem(m_opened, item).mid(0, kRemembered));
+}
+
+base::Status Opening::rememberFile(PathKind kind, const QString& source, const base::Status& opened) {
+    if (const QFileInfo file(source); opened && file.isFile()) remember({kind, file.absoluteFilePath(), {}});
+    return opened;
+}
+
+base::Status Opening::start(const OpenRequest& request) {
+    if (ExerciseRunner::isExerciseCluster(request.name))
+        m_parts.exercises.runner().follow(request.name);
+    else if (isFreePlay(request))
+        m_parts.content.leave();
+    else
+        m_parts.content.openCluster(request);
+    return {};
+}
+
+base::Status Opening::start(const LessonTarget& target) {
+    return rememberFile(PathKind::Lesson, target.source,
+                        m_parts.lessons.tryOpen(target.source, target.step, target.onEtcd));
+}
+
+base::Status Opening::start(const ScheduleTarget& target) {
+    return rememberFile(PathKind::Schedule, target.source, m_parts.laboratory.tryOpen(target.source));
+}
+
+base::Status Opening::start(const ExerciseTarget& target) {
+    return rememberFile(PathKind::Exercise, target.source, m_parts.exercises.runner().tryOpen(target.source));
+}
+
+base::Status Opening::start(const SubmissionsTarget& target) {
+    GradeBook& grades = m_parts.exercises.grades();
     emit m_parts.opener.done();
+    grades.grade(target.path, target.exercise);
+    if (grades.error().isEmpty()) return {};
+    return base::Error{base::Errc::invalidArgument, grades.error().toStdString()};
 }
 
 void Opening::openNew(control::CreateOptions options, const QString& snapshot) {
@@ -171,91 +208,73 @@ void Opening::openNew(control::CreateOptions options, const QString& snapshot) {
     request.name = options.name;
     request.create = std::move(options);
     request.snapshot = snapshot.toStdString();
-    openCluster(request);
+    this->request(request);
 }
 
 void Opening::resetCluster() {
-    if (m_parts.content.kind() != WindowContent::Kind::local) return;
+    if (!m_freePlay.hasLocalCluster()) return;
     OpenRequest request;
-    request.name = m_parts.content.link().request().name;
+    request.name = m_freePlay.link.request().name;
     request.mustExist = request.wipes = true;
-    m_parts.content.replace(WindowContent::Kind::none);
-    m_parts.session.close();  // it keeps the cluster's supervisor alive
     m_parts.content.openCluster(request);
 }
 
 void Opening::deleteCluster() {
-    if (m_parts.content.kind() != WindowContent::Kind::local) return;
-    const std::string name = m_parts.content.link().request().name;
-    m_parts.content.replace(WindowContent::Kind::none);
-    m_parts.content.forgetHome();
-    m_parts.session.close();
-    onPool(
-        this, [name] { return control::destroyCluster(name); },
-        [this, name](const base::Status& destroyed) {
-            if (!destroyed) return fail(say(destroyed.error()));
-            m_opened =
-                withRecentItem(m_opened, {PathKind::Cluster, QString::fromStdString(name), {}}).mid(1);  // without it
-            if (m_store) m_store->setValue(kOpenedKey, m_opened);
-            m_parts.opener.showOpened(recentItems(m_opened));
-        });
+    if (!m_freePlay.hasLocalCluster()) return;
+    const std::string name = m_freePlay.link.request().name;
+    // An action in flight, or chaos that is healing its faults, would keep the cluster running.
+    const auto destroy = [name, weak = std::weak_ptr(m_freePlay.link.cluster())] {
+        if (const auto cluster = weak.lock(); cluster && cluster->status().ownedHere)
+            (void)cluster->apply(control::StopAll{});
+        return control::destroyCluster(name);
+    };
+    m_parts.content.close();
+    onPool(this, destroy, [this, name](const base::Status& destroyed) {
+        if (!destroyed) return m_parts.opener.say({}, say(destroyed.error()));
+        saveRecent(withRecentItem(m_opened, {PathKind::Cluster, QString::fromStdString(name), {}}).mid(1));
+    });
 }
 
-void Opening::openSituation(const QString& file) { openCopy(file, clusterOfSituation); }
-
-void Opening::openCopy(const QString& path, base::Result<std::string> (*create)(const QString&)) {
-    m_parts.opener.say(tr("Copying %1").arg(path), {});
-    onPool(
-        this, [path, create] { return create(path); },
-        [this, path](const base::Result<std::string>& name) {
+base::Status Opening::start(const CopyTarget& target) {
+    m_parts.opener.say(tr("Copying %1").arg(target.path), {});
+    m_copying.run(
+        this, [path = target.path] { return QFileInfo(path).isDir() ? copyOf(path) : clusterOfSituation(path); },
+        [this, path = target.path](const base::Result<std::string>& name) {
             if (!name) return fail(say(name.error()));
-            // A cluster folder is not listed, because its copy is.
-            if (const QFileInfo file(path); file.isFile()) remember({PathKind::Situation, file.absoluteFilePath(), {}});
+            (void)rememberFile(PathKind::Situation, path, {});  // a cluster folder is not listed, because its copy is
             OpenRequest request;
             request.name = *name;
-            request.firstWrites = false;
-            openCluster(request);
+            m_parts.content.openCluster(request);
         });
+    return {};
 }
 
-base::Status Opening::openRecording(const QString& file) {
-    const auto again = [this, file] {
-        if (const base::Status opened = openRecording(file); !opened) fail(say(opened.error()));
-    };
-    if (!m_again) m_again = again;
+base::Status Opening::start(const RecordingTarget& target) {
+    const QString& file = target.file;
     if (auto checked = archive::checkFileKind(file.toStdString(), archive::FileUse::recording); !checked)
         return checked;
     auto trace = observe::TraceReader::open(file.toStdString());
     if (!trace) return trace.error();
-    m_again = again;
-    m_parts.content.replace(WindowContent::Kind::recording);
-    m_parts.opener.say({}, {});
-    m_parts.session.startReplay(QFileInfo(file).completeBaseName(), std::move(*trace));
+    m_parts.content.enter(WindowContent::Recording, target);
+    m_parts.content.session()->startReplay(QFileInfo(file).completeBaseName(), std::move(*trace));
     loadCaptions(file);
-    remember({PathKind::Recording, QFileInfo(file).absoluteFilePath(), {}});
-    emit m_parts.opener.done();
-    return {};
+    return rememberFile(PathKind::Recording, file, {});
 }
 
-base::Status Opening::openFiles(const QStringList& paths, const QString& workspace) {
-    const auto again = [this, paths, workspace] {
-        if (const base::Status opened = openFiles(paths, workspace); !opened) fail(say(opened.error()));
-    };
-    if (!m_again) m_again = again;
+base::Status Opening::start(const FilesTarget& target) {
+    const auto& [paths, workspace] = target;
     const auto found = resolveOfflinePaths(paths);
     if (!found) return found.error();
-    m_again = again;
-    m_parts.content.replace(WindowContent::Kind::files);
-    m_parts.opener.say({}, {});
+    m_parts.content.enter(WindowContent::Files, target);
     const bool postMortem = found->size() > 1;
     QStringList places;
     for (const QString& path : paths) places.append(QDir::cleanPath(QFileInfo(path).absoluteFilePath()));
     const QFileInfo first(postMortem ? places.front() : found->front());
-    m_parts.session.startOffline(postMortem && paths.size() > 1 ? first.dir().dirName() : first.fileName(), *found);
-    if (!workspace.isEmpty()) m_parts.session.selection()->openWorkspace(workspace);
+    m_parts.content.session()->startOffline(postMortem && paths.size() > 1 ? first.dir().dirName() : first.fileName(),
+                                            *found);
+    if (!workspace.isEmpty()) m_parts.content.session()->selection()->openWorkspace(workspace);
     const PathKind kind = postMortem ? PathKind::Folder : first.isFile() ? PathKind::Snapshot : PathKind::Log;
     remember({kind, places.front(), places.mid(1)});
-    emit m_parts.opener.done();
     return {};
 }
 
@@ -264,9 +283,9 @@ void Opening::loadCaptions(const QString& file) {
     m_captionRead.run(
         this, [path = file.toStdString()] { return observe::readCaptions(path); },
         [this](base::Result<std::vector<observe::Caption>> captions) {
-            if (!captions || m_parts.session.phase() != Session::Replay) return;
-            m_parts.session.views()->setCaptions(std::move(*captions));
-            m_parts.session.keepMoving(0);
+            if (!captions) return;
+            m_parts.content.session()->views()->setCaptions(std::move(*captions));
+            m_parts.content.session()->keepMoving(0);
         });
 }
 

@@ -1,22 +1,20 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Opening opens what the command line or the window requests. Only one item is open at a time, so the previous item is
-// closed and any lesson ends. A remote cluster is contacted first, and nothing is closed until it responds.
+// Opening opens what the command line or the window requests. Nothing is closed until a file has been read or a
+// remote cluster has responded.
 #pragma once
 
 #include "gui/app/content/cluster_opener.h"
 #include "gui/app/content/cluster_visit.h"
-#include "gui/app/content/window_content.h"
+#include "gui/app/content/exercise_host.h"
 #include "gui/app/opening/cluster_connector.h"
 #include "gui/session/models/latest_task.h"
-#include "gui/session/models/settings.h"
+#include "gui/teaching/laboratory/laboratory.h"
 
 #include <QObject>
 #include <QSettings>
-#include <QTimer>
 
-#include <functional>
 #include <memory>
 #include <vector>
 
@@ -27,11 +25,12 @@ class Opening : public QObject {
 
 public:
     struct Parts {
-        Session& session;
-        Settings& settings;
         ClusterOpener& opener;
         WindowContent& content;
         ClusterVisit& visit;
+        LessonPlayer& lessons;
+        Laboratory& laboratory;
+        ExerciseHost& exercises;
     };
     static constexpr int kRemembered = 8;
 
@@ -39,25 +38,28 @@ public:
     // parts must outlive this object.
     Opening(const Parts& parts, OpenRequest asked, std::unique_ptr<QSettings> store);
 
-    void openCluster(const OpenRequest& request);
-    base::Status openRecording(const QString& file);
-    void openSituation(const QString& file);
-    // Opens files without a cluster (see resolveOfflinePaths()). If `workspace` is empty, the files decide it.
-    base::Status openFiles(const QStringList& paths, const QString& workspace);
-    // Connects as a client. If the password is missing or the attempt fails, the Open dialog asks the user.
-    void connectTo(const control::ConnectRequest& request);
-    // If `agreed` is true, the user confirmed on the command line and is not asked again.
-    void join(std::vector<control::JoinRequest> requests, bool agreed);
+    void request(const OpenTarget& target);       // asks first if work would be lost
+    base::Status open(const OpenTarget& target);  // the window shows the error too
 
 signals:
-    void exerciseClusterRequested(const std::string& cluster);  // ExerciseHost opens such a cluster, with its task
     void connectFailed(const QString& text);
 
 private:
+    base::Status start(const OpenRequest& request);
+    // If the password is missing or the attempt fails, the Open dialog asks the user.
+    base::Status start(const control::ConnectRequest& request);
+    base::Status start(const CopyTarget& target);
+    base::Status start(const JoinTarget& target);
+    base::Status start(const RecordingTarget& target);
+    base::Status start(const FilesTarget& target);
+    base::Status start(const LessonTarget& target);
+    base::Status start(const ScheduleTarget& target);
+    base::Status start(const ExerciseTarget& target);
+    base::Status start(const SubmissionsTarget& target);
+
     void listen();
     void listenToVisit();
     void listenToRemoteForm();
-    void startConnecting(const control::ConnectRequest& request);
     void cancelConnecting();
     void showConnected(const control::ConnectRequest& remote, std::shared_ptr<control::Cluster> cluster);
     void rememberKeyPrefix();
@@ -65,26 +67,24 @@ private:
     void openNew(control::CreateOptions options, const QString& snapshot);
     void resetCluster();
     void deleteCluster();
-    // Creates a cluster from a folder or a situation, and opens it.
-    void openCopy(const QString& path, base::Result<std::string> (*create)(const QString&));
     void loadCaptions(const QString& file);
-    bool somethingIsOpen() const;
+    bool isWindowEmpty() const;
+    bool isFreePlay(const OpenRequest& request) const;
     void fail(const QString& text);
     void remember(const RecentItem& item);
-    void checkHistoryStart();
+    base::Status rememberFile(PathKind kind, const QString& source, const base::Status& opened);
+    void saveRecent(const QStringList& items);
 
     const Parts m_parts;
+    SessionSlot& m_freePlay;
     const OpenRequest m_asked;
     const std::unique_ptr<QSettings> m_store;
-    QStringList m_opened;           // see recent_items.h
-    std::function<void()> m_again;  // the last of these
-    bool m_quietly = false;         // the window keeps its content while the remote cluster is contacted
+    QStringList m_opened;  // see recent_items.h
+    std::optional<OpenTarget> m_unconfirmed;
+    bool m_quietly = true;  // the window keeps its content while the remote cluster is contacted
     RecentItem m_visited;
     ClusterConnector m_connector;
-    QTimer m_looks;  // checks whether the beginning of the session is still available
-    observe::TimeNs m_beginNs = 0;
-    bool m_toldOfBeginning = false;
-    LatestTask m_captionRead;
+    LatestTask m_captionRead, m_copying;
 };
 
 }  // namespace raftarium::gui

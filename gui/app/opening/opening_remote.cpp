@@ -14,30 +14,20 @@ void Opening::listenToRemoteForm() {
     connect(opener, &ClusterOpener::joinRequested, this, [this, opener] {
         cancelConnecting();
         m_visited = opener->remoteForm()->item();
-        join(opener->remoteForm()->joinRequests(), false);
+        request(JoinTarget{opener->remoteForm()->joinRequests()});
     });
     connect(opener, &ClusterOpener::connectRequested, this,
-            [this, opener] { startConnecting(opener->remoteForm()->connectRequest()); });
+            [this, opener] { request(opener->remoteForm()->connectRequest()); });
     connect(opener, &ClusterOpener::cancelRequested, this, &Opening::cancelConnecting);
-    connect(opener, &ClusterOpener::disconnectRequested, this, [this] {
-        m_parts.content.replace(WindowContent::Kind::none);
-        m_parts.session.close();
-    });
-    connect(&m_parts.content, &WindowContent::closed, this, &Opening::cancelConnecting);
-    connect(m_parts.session.api(), &ClusterApi::endpointsChanged, this, &Opening::rememberKeyPrefix);
+    connect(opener, &ClusterOpener::disconnectRequested, &m_parts.content, &WindowContent::close);
+    connect(m_freePlay.session.api(), &ClusterApi::endpointsChanged, this, &Opening::rememberKeyPrefix);
 }
 
-void Opening::connectTo(const control::ConnectRequest& request) {
-    RemoteForm* const form = m_parts.opener.remoteForm();
-    form->fill(request);
-    if (form->needsPassword()) {
+base::Status Opening::start(const control::ConnectRequest& request) {
+    if (!request.credentials.user.empty() && request.credentials.password.empty()) {
         emit m_parts.opener.remoteInputNeeded(RemoteForm::Password);
-    } else {
-        startConnecting(request);
+        return {};
     }
-}
-
-void Opening::startConnecting(const control::ConnectRequest& request) {
     m_connector.start(request, [this, request](control::ConnectResult result) {
         ClusterOpener& opener = m_parts.opener;
         opener.setConnecting(false);
@@ -49,6 +39,7 @@ void Opening::startConnecting(const control::ConnectRequest& request) {
     });
     m_parts.opener.setConnecting(true);
     m_parts.opener.say(tr("Connecting to %1").arg(recentItemOf(request).place), {});
+    return {};
 }
 
 void Opening::cancelConnecting() {
@@ -61,20 +52,16 @@ void Opening::cancelConnecting() {
 void Opening::showConnected(const control::ConnectRequest& remote, std::shared_ptr<control::Cluster> cluster) {
     OpenRequest request = remoteRequest(QString::fromStdString(cluster->status().spec.name));
     request.remote = remote;
-    const RecentItem item = recentItemOf(remote);
-    m_again = [this, item] { m_parts.opener.openThing(item); };
-    remember(item);
-    m_parts.opener.say({}, {});
+    remember(recentItemOf(remote));
     m_parts.content.openCluster(request, std::move(cluster));
-    emit m_parts.opener.done();
     m_parts.opener.remoteForm()->clearPassword();
 }
 
 // The user can change the key prefix while connected, and the next connection starts with that prefix.
 void Opening::rememberKeyPrefix() {
-    if (!m_parts.content.link().request().remote || !m_parts.session.api()->reachable()) return;
-    m_parts.content.link().setKeyPrefix(m_parts.session.api()->credentials().keyPrefix);
-    const RecentItem item = recentItemOf(*m_parts.content.link().request().remote);
+    if (!m_freePlay.link.request().remote || !m_freePlay.session.api()->reachable()) return;
+    m_freePlay.link.setKeyPrefix(m_freePlay.session.api()->credentials().keyPrefix);
+    const RecentItem item = recentItemOf(*m_freePlay.link.request().remote);
     if (m_opened.value(0) != item.key()) remember(item);
 }
 
@@ -85,28 +72,30 @@ OpenRequest Opening::remoteRequest(const QString& name) const {
     return m_parts.content.withRecording(request);
 }
 
-void Opening::join(std::vector<control::JoinRequest> requests, bool agreed) {
-    m_quietly = somethingIsOpen();
-    if (!m_quietly) m_again = [this, requests, agreed] { join(requests, agreed); };
-    m_parts.visit.begin(std::move(requests), agreed);
+base::Status Opening::start(const JoinTarget& target) {
+    m_quietly = !isWindowEmpty();
+    m_parts.visit.begin(target.requests, target.agreed);
+    return {};
 }
 
 void Opening::listenToVisit() {
+    connect(&m_freePlay.session, &Session::closed, this, [this] { m_quietly = true; });
     connect(&m_parts.visit, &ClusterVisit::working, this, [this](const QString& cluster, const QString& text) {
         m_parts.opener.say(text, {});
-        if (!m_quietly) m_parts.session.opening(cluster, text);
+        if (!m_quietly) m_freePlay.session.opening(cluster, text);
     });
     connect(&m_parts.visit, &ClusterVisit::ready, this, [this](const QString& cluster) {
-        openCluster(remoteRequest(cluster));
+        m_parts.content.openCluster(remoteRequest(cluster));
         m_parts.opener.remoteForm()->clearPassword();
     });
     connect(&m_parts.visit, &ClusterVisit::failed, this, [this](const QString& text) {
+        if (!m_quietly) m_freePlay.session.fail(text);
         fail(text);
-        emit m_parts.content.link().failed(text);
+        emit m_freePlay.link.failed(text);
     });
     connect(&m_parts.visit, &ClusterVisit::left, this, [this] {
         m_parts.opener.say({}, {});
-        m_parts.session.actions()->say(ClusterVisit::tr("The learner was removed."), {}, false);
+        m_parts.content.session()->actions()->say(ClusterVisit::tr("The learner was removed."), {}, false);
     });
 }
 

@@ -23,7 +23,10 @@ constexpr std::array kNames{KindName{PathKind::Cluster, "cluster"},
                             KindName{PathKind::Address, "address"},
                             KindName{PathKind::Snapshot, "snapshot"},
                             KindName{PathKind::Folder, "folders"},
-                            KindName{PathKind::Situation, "situation"}};
+                            KindName{PathKind::Situation, "situation"},
+                            KindName{PathKind::Lesson, "lesson"},
+                            KindName{PathKind::Exercise, "exercise"},
+                            KindName{PathKind::Schedule, "schedule"}};
 constexpr QChar kBetween = u'\t';
 
 // An address is the same with and without its scheme.
@@ -34,7 +37,8 @@ bool isSameRecentItem(const RecentItem& a, const RecentItem& b) {
 }  // namespace
 
 QString RecentItem::title() const {
-    if (kind == PathKind::Recording) return QFileInfo(place).completeBaseName();
+    if (kind == PathKind::Recording || (kind >= PathKind::Lesson && kind <= PathKind::Schedule))
+        return QFileInfo(place).completeBaseName();
     if (kind == PathKind::Snapshot || kind == PathKind::Folder || kind == PathKind::Situation) {
         QStringList names;
         for (const QString& path : QStringList{place} + with) names.append(QFileInfo(path).fileName());

@@ -89,39 +89,34 @@ void applyViewOptions(const Options& options, Session& session) {
 Application::Application(Options options, Language& language)
     : m_options(std::move(options)),
       m_language(language),
-      m_historyFolder(cacheFolder()),
       m_settings(store()),
       m_session(machineNow, &m_settings),
-      m_link(&m_session),
-      m_second(m_session, machineNow, m_historyFolder),
-      m_lessons(m_session, machineNow, store()),
-      m_laboratory(m_session, machineNow),
-      m_lessonCluster(m_lessons, m_laboratory, m_content, m_session),
-      m_lessonCopy(m_lessons, m_session, m_link, machineNow, m_historyFolder) {
+      m_content(m_session, machineNow, homeRequest(), cacheFolder()),
+      m_lessons(m_content.visit().session, machineNow, store()),
+      m_laboratory(m_content.visit().session, machineNow),
+      m_lessonCluster(m_lessons, m_laboratory, m_content),
+      m_lessonCopy(m_lessons, m_content) {
     useLanguage(m_options.language.isEmpty() ? m_settings.language() : m_options.language);
     connect(&m_settings, &Settings::languageChanged, this, [this] { useLanguage(m_settings.language()); });
     bindTheme(m_options, m_settings);
-    m_session.setHistoryFolder(m_historyFolder);
-    m_session.views()->setPinned(m_options.viewPinned);
-    m_opening.emplace(Opening::Parts{m_session, m_settings, m_opener, m_content, m_visit},
+    m_opening.emplace(Opening::Parts{m_opener, m_content, m_visit, m_lessons, m_laboratory, m_exercises},
                       requestFrom(m_options, m_settings), store());
-    connect(&*m_opening, &Opening::exerciseClusterRequested, &m_exercises.runner(), &ExerciseRunner::follow);
-    m_lessonCluster.setSecondCluster(m_second);
     m_lessons.setEtcdProgram(m_options.etcdProgram);
     m_lessons.live()->setOptions(shareOptionsFrom(m_options));
-    connect(m_session.actions(), &Actions::copied, &m_second, &SecondCluster::open);
-    connect(&m_link, &ClusterLink::opened, this, [this] {
-        if (!m_lessons.active() && !m_laboratory.active()) applyViewOptions(m_options, m_session);
-    });
-
-    // A screenshot has the requested size regardless of the screen.
     const bool isPicture = PictureRun::isAsked(m_options);
-    m_window = std::make_unique<MainWindow>(&m_session, &m_opener,
+    for (SessionSlot* const slot : {&m_content.freePlay(), &m_content.visit()}) {
+        slot->session.views()->setPinned(m_options.viewPinned);
+        if (!isPicture && m_options.frameStats.isEmpty()) slot->session.time()->allowAutoSpeed();
+        connect(&slot->link, &ClusterLink::opened, this, [this, slot] {
+            if (!m_content.guided()) applyViewOptions(m_options, slot->session);
+        });
+    }
+    // A screenshot has the requested size regardless of the screen.
+    m_window = std::make_unique<MainWindow>(m_content, &m_opener,
                                             isPicture && !m_options.size.isValid() ? kWindowSize : m_options.size);
     if (window() == nullptr) return;
     for (const auto& [name, value] : windowProperties()) window()->setProperty(name, value);
     if (!m_options.frameStats.isEmpty()) m_stats.emplace(window());
-    if (!isPicture && m_options.frameStats.isEmpty()) m_session.time()->allowAutoSpeed();
     if (isPicture) preparePicture();
 }
 
@@ -145,8 +140,7 @@ void Application::followBrowserLanguage(const QString& tag) {
 }
 
 Application::Properties Application::windowProperties() {
-    Properties all{{"mainSecond", QVariant::fromValue(&m_second)},
-                   {"lessons", QVariant::fromValue(&m_lessons)},
+    Properties all{{"lessons", QVariant::fromValue(&m_lessons)},
                    {"lessonCopy", QVariant::fromValue(&m_lessonCopy)},
                    {"laboratory", QVariant::fromValue(&m_laboratory)},
                    {"exercises", QVariant::fromValue(&m_exercises.runner())},
@@ -162,17 +156,19 @@ Application::Properties Application::windowProperties() {
 }
 
 void Application::preparePicture() {
-    PictureRun* const picture = &m_picture.emplace(m_options, m_session, *m_window);
+    PictureRun* const picture = &m_picture.emplace(m_options, m_content, *m_window);
     const auto fail = [picture](const QString& text) { picture->fail({base::Errc::internal, text.toStdString()}); };
-    if (m_options.lesson.isEmpty() && m_options.schedule.isEmpty())
-        connect(&m_link, &ClusterLink::opened, picture, &PictureRun::begin);
+    for (SessionSlot* const slot : {&m_content.freePlay(), &m_content.visit()}) {
+        if (m_options.lesson.isEmpty() && m_options.schedule.isEmpty())
+            connect(&slot->link, &ClusterLink::opened, picture, &PictureRun::begin);
+        if (m_options.schedule.isEmpty()) connect(&slot->link, &ClusterLink::failed, picture, fail);
+        connect(&slot->second, &SecondCluster::failed, picture, fail);
+    }
     connect(&m_lessons, &LessonPlayer::ready, picture, &PictureRun::begin);
     connect(&m_laboratory, &Laboratory::arrived, picture, &PictureRun::begin);
-    if (m_options.schedule.isEmpty()) connect(&m_link, &ClusterLink::failed, picture, fail);
     connect(&*m_opening, &Opening::connectFailed, &m_session, &Session::fail);
     connect(&*m_opening, &Opening::connectFailed, picture, fail);
     connect(&m_laboratory, &Laboratory::failed, picture, fail);
-    connect(&m_second, &SecondCluster::failed, picture, fail);
     m_laboratory.setHurried(true);
     connect(&m_exercises.runner(), &ExerciseRunner::failed, picture, fail);
     connect(&m_exercises.runner(), &ExerciseRunner::clusterEnded, picture, &PictureRun::begin);
@@ -186,49 +182,30 @@ OpenRequest Application::homeRequest() const {
     return home;
 }
 
-base::Status Application::openExercises() {
-    if (m_options.submissions.isEmpty()) {
-        // Nobody can answer the question for a name during a screenshot run.
-        if (m_picture && m_options.student.isEmpty()) m_exercises.runner().setStudent(QStringLiteral("student"));
-        return m_exercises.runner().tryOpen(m_options.exercise);
-    }
-    GradeBook& grades = m_exercises.grades();
-    grades.grade(m_options.submissions, m_options.exercise);
-    if (grades.error().isEmpty()) return {};
-    return base::Error{base::Errc::invalidArgument, grades.error().toStdString()};
-}
-
-// With --browser, the user is still looking at the terminal, because no tab is open yet.
-void Application::showOpenError(const base::Error& error) {
-    if (Platform::inBrowser()) complain(error);
-    m_session.fail(say(error));
+std::optional<OpenTarget> Application::firstTarget() const {
+    const RemoteOptions& remote = m_options.remote;
+    if (!m_options.submissions.isEmpty()) return SubmissionsTarget{m_options.submissions, m_options.exercise};
+    if (!m_options.exercise.isEmpty()) return ExerciseTarget{m_options.exercise};
+    if (!m_options.offlinePaths.isEmpty()) return FilesTarget{m_options.offlinePaths, m_options.workspace};
+    if (!m_options.lesson.isEmpty())
+        return LessonTarget{m_options.lesson, m_options.lessonStep, m_options.engine == QLatin1String("etcd")};
+    if (!m_options.schedule.isEmpty()) return ScheduleTarget{m_options.schedule};
+    if (!remote.connect.empty()) return control::ConnectRequest{remote.connect, remote.credentials};
+    if (!remote.join.isEmpty()) return JoinTarget{visitFrom(remote), remote.yes};
+    if (!m_options.situation.isEmpty()) return CopyTarget{m_options.situation};
+    if (!m_options.replay.isEmpty()) return RecordingTarget{m_options.replay};
+    return std::nullopt;
 }
 
 base::Status Application::open() {
-    m_exercises.runner().setStudent(m_options.student);
+    // Nobody can answer the question for a name during a screenshot run.
+    m_exercises.runner().setStudent(m_picture && m_options.student.isEmpty() ? QStringLiteral("student")
+                                                                             : m_options.student);
     m_lessons.setStopsAtAnnouncements(!m_picture);  // nobody presses Next for a screenshot
     m_lessons.setPlaysReplays(!m_picture);
     if (!m_picture) m_exercises.runner().findUnsavedAttempt();
-    if (!m_options.exercise.isEmpty() || !m_options.submissions.isEmpty()) return openExercises();
-    if (!m_options.offlinePaths.isEmpty()) {
-        const base::Status opened = m_opening->openFiles(m_options.offlinePaths, m_options.workspace);
-        if (!opened && m_picture) return opened;  // there is nothing to capture
-        if (!opened) showOpenError(opened.error());
-        if (m_picture) m_picture->begin();
-    } else if (!m_options.lesson.isEmpty()) {
-        return m_lessons.tryOpen(m_options.lesson, m_options.lessonStep, m_options.engine == QLatin1String("etcd"));
-    } else if (!m_options.schedule.isEmpty()) {
-        if (auto opened = m_laboratory.tryOpen(m_options.schedule); !opened) return opened;
-        if (m_picture) m_laboratory.togglePlayback();
-    } else if (!m_options.remote.connect.empty()) {
-        return connectToCluster();
-    } else if (!m_options.remote.join.isEmpty()) {
-        m_opening->join(visitFrom(m_options.remote), m_options.remote.yes);
-    } else if (!m_options.situation.isEmpty()) {
-        m_opening->openSituation(m_options.situation);
-    } else if (!m_options.replay.isEmpty()) {
-        return openRecording();
-    } else if (m_browserState.startScreen() != BrowserState::Stage) {
+    if (const auto target = firstTarget()) return openFirst(*target);
+    if (m_browserState.startScreen() != BrowserState::Stage) {
         connect(&m_browserState, &BrowserState::clusterRequested, this, &Application::openCluster);
         if (m_picture) m_picture->begin();
     } else {
@@ -243,29 +220,32 @@ BrowserState::StartScreen Application::startScreen() {
 }
 
 void Application::openCluster() {
-    m_opening->openCluster(requestFrom(m_options, m_settings));
+    (void)m_opening->open(requestFrom(m_options, m_settings));
     if (!m_picture) m_visit.lookBehind();
 }
 
-base::Status Application::connectToCluster() {
-    const client::Credentials& credentials = m_options.remote.credentials;
-    if (m_picture && !credentials.user.empty() && credentials.password.empty())
-        return base::sayError(
-            base::Errc::invalidArgument,
-            {RAFTARIUM_TEXT("Options", "--user {0} needs a password: set ETCDCTL_PASSWORD"), {credentials.user}});
-    m_opening->connectTo({m_options.remote.connect, credentials});
-    return {};
-}
-
-base::Status Application::openRecording() {
-    if (base::Status shown = m_opening->openRecording(m_options.replay); !shown) {
-        if (m_picture) return shown;  // there is nothing to capture
-        showOpenError(shown.error());
-        return {};
+base::Status Application::openFirst(const OpenTarget& target) {
+    if (const auto* const remote = std::get_if<control::ConnectRequest>(&target)) {
+        m_opener.remoteForm()->fill(*remote);
+        if (m_picture && m_opener.remoteForm()->needsPassword())
+            return base::sayError(base::Errc::invalidArgument,
+                                  {RAFTARIUM_TEXT("Options", "--user {0} needs a password: set ETCDCTL_PASSWORD"),
+                                   {remote->credentials.user}});
     }
-    if (!m_options.select.isEmpty()) m_session.roster()->select(m_options.select);
-    connect(&m_session, &Session::recordingRead, this, [this] {
-        applyViewOptions(m_options, m_session);
+    if (base::Status opened = m_opening->open(target); !opened) {
+        // Files are also opened from a desktop, where only the window can show an error.
+        const bool isFile =
+            std::holds_alternative<FilesTarget>(target) || std::holds_alternative<RecordingTarget>(target);
+        if (m_picture || !isFile) return opened;
+        if (Platform::inBrowser()) complain(opened.error());  // no tab is open yet
+    }
+    if (m_picture && m_content.mode() == WindowContent::Files) m_picture->begin();
+    if (m_picture && m_content.breakRaft()) m_laboratory.togglePlayback();
+    if (m_content.mode() != WindowContent::Recording) return {};
+    Session* const session = m_content.session();
+    if (!m_options.select.isEmpty()) session->roster()->select(m_options.select);
+    connect(session, &Session::recordingRead, this, [this, session] {
+        applyViewOptions(m_options, *session);
         if (m_picture) m_picture->begin();
     });
     return {};
@@ -273,10 +253,9 @@ base::Status Application::openRecording() {
 
 base::Status Application::close() {
     m_lessons.live()->stop();
-    m_link.close();
+    m_content.visit().link.close();
     m_exercises.runner().shutDown();
-    m_content.replace(WindowContent::Kind::none);
-    m_second.close();
+    m_content.close();
     if (m_stats) {
         window()->hide();  // makes the render thread stop using it
         if (auto written = m_stats->write(m_options.frameStats); !written) return written;

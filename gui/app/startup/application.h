@@ -5,12 +5,10 @@
 // thread.
 #pragma once
 
-#include "gui/app/content/cluster_link.h"
 #include "gui/app/content/cluster_visit.h"
 #include "gui/app/content/exercise_host.h"
 #include "gui/app/content/lesson_cluster.h"
 #include "gui/app/content/lesson_copy.h"
-#include "gui/app/content/second_cluster.h"
 #include "gui/app/opening/opening.h"
 #include "gui/app/startup/options.h"
 #include "gui/app/startup/picture_run.h"
@@ -42,30 +40,25 @@ private:
     void useLanguage(const QString& name);
     Properties windowProperties();
     void preparePicture();
-    void showOpenError(const base::Error& error);
-    base::Status openRecording();
-    base::Status connectToCluster();
+    std::optional<OpenTarget> firstTarget() const;
     BrowserState::StartScreen startScreen();
+    base::Status openFirst(const OpenTarget& target);
     void openCluster();
-    base::Status openExercises();
     OpenRequest homeRequest() const;
 
     const Options m_options;
     Language& m_language;
-    const std::string m_historyFolder;
     Settings m_settings;
-    Session m_session;
+    Session m_session;  // of free play
     ClusterOpener m_opener;
-    ClusterLink m_link;
-    WindowContent m_content{m_link, homeRequest()};
-    SecondCluster m_second;
+    WindowContent m_content;
     LessonPlayer m_lessons;
     Laboratory m_laboratory;
     LessonCluster m_lessonCluster;
     LessonCopy m_lessonCopy;
     ClusterVisit m_visit;
     BrowserState m_browserState{startScreen(), store()};
-    ExerciseHost m_exercises{m_session, m_content, store()};
+    ExerciseHost m_exercises{m_content, store()};
     // These are created once the language and theme are known, and destroyed before the models they show.
     std::optional<Opening> m_opening;
     std::unique_ptr<MainWindow> m_window;

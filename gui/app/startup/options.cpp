@@ -63,6 +63,10 @@ base::Status parsePaths(const QCommandLineParser& parser, Options& options) {
                                    {argument.toStdString()}});
         if (kind == PathKind::Situation && positional.size() == 1) {
             options.situation = path;
+        } else if (kind >= PathKind::Lesson && kind <= PathKind::Schedule && positional.size() == 1) {
+            (kind == PathKind::Lesson     ? options.lesson
+             : kind == PathKind::Exercise ? options.exercise
+                                          : options.schedule) = path;
         } else if (kind == PathKind::Recording && options.replay.isEmpty()) {
             options.replay = path;
         } else {
@@ -152,17 +156,17 @@ base::Result<Options> parseOptions(const QStringList& arguments) {
     if (!parser.parse(arguments)) return base::Error{base::Errc::invalidArgument, parser.errorText().toStdString()};
     if (const base::Status parsed = parseRemoteOptions(parser, options.remote); !parsed) return parsed.error();
     if (const base::Status parsed = parseBrowserOptions(parser, options.browser); !parsed) return parsed.error();
+    options.lesson = parser.value(QStringLiteral("lesson"));
+    options.schedule = parser.value(QStringLiteral("schedule"));
+    options.exercise = parser.value(QStringLiteral("exercise"));
     if (const base::Status parsed = parsePaths(parser, options); !parsed) return parsed.error();
     if (parser.isSet(QStringLiteral("help"))) options.textAndExit = parser.helpText();
     if (parser.isSet(QStringLiteral("version")))
         options.textAndExit = QCoreApplication::applicationName() + QLatin1Char(' ') +
                               QCoreApplication::applicationVersion() + QLatin1Char('\n');
     options.open = parser.value(QStringLiteral("open"));
-    options.lesson = parser.value(QStringLiteral("lesson"));
-    options.schedule = parser.value(QStringLiteral("schedule"));
     options.browseLessons = parser.isSet(QStringLiteral("lessons"));
     options.plainStart = setsOnlyAppearance(parser);
-    options.exercise = parser.value(QStringLiteral("exercise"));
     options.student = parser.value(QStringLiteral("student")).trimmed();
     options.submissions = pathOfArgument(parser.value(QStringLiteral("submissions")));
     options.record = parser.value(QStringLiteral("record"));

@@ -17,7 +17,7 @@ class PictureRun : public QObject {
 public:
     static bool isAsked(const Options& options) { return !options.screenshot.isEmpty() || !options.film.isEmpty(); }
     // All must outlive this.
-    PictureRun(const Options& options, Session& session, const MainWindow& window);
+    PictureRun(const Options& options, WindowContent& content, const MainWindow& window);
 
     void begin();  // a cluster or a recording is open, and stands where it is to be shown
     void fail(const base::Error& error);
@@ -30,7 +30,7 @@ private:
     void finish(int code);
 
     const Options& m_options;
-    Session& m_session;
+    WindowContent& m_content;
     const MainWindow& m_window;
     Exporter m_exporter;
     bool m_done = false;

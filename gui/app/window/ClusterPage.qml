@@ -17,12 +17,13 @@ import Raftarium.Widgets
 Item {
     id: root
 
-    required property Session session
+    readonly property Session session: content.session
+    required property CommandList commands
+    required property PuzzleCommands puzzleCommands
     required property ClusterOpener opener
-    required property SecondCluster second   // may be null
     required property LessonPlayer lessons   // may be null
     required property Laboratory laboratory  // may be null
-    required property WindowMode mode
+    required property WindowContent content
     required property Panes panes
     required property color color
     required property real spacing
@@ -38,21 +39,19 @@ Item {
     property alias tab: side.tab
     property alias tabBeside: side.tabBeside
 
-    readonly property real margin: mode.sheet ? 56 * Theme.u : panes.stageAlone ? Theme.gap : Theme.gapLarge
-    readonly property real bottomMargin: mode.sheet ? Theme.gapLarge : margin
+    readonly property real margin: content.sheet ? 56 * Theme.u : panes.stageAlone ? Theme.gap : Theme.gapLarge
+    readonly property real bottomMargin: content.sheet ? Theme.gapLarge : margin
     // While the inspector shows two tabs, the timeline is a single row across the whole window.
     readonly property bool spread: panes.inspecting && !panes.stageAlone && side.inspector.two
     readonly property CaptionedStage scene: captionedStage
     readonly property Pictures pictures: captionedStage.pictures
     readonly property Inspector inspector: side.inspector
     readonly property Timeline timeline: timelineBar
-    readonly property StepButtons stepButtons: stepControls
+    readonly property CommandGroup guidedCommands: (under.item as LaboratorySteps)?.commands ?? stepControls.commands
 
-    signal openRequested()
     signal wipeRequested(string node)
     signal removeRequested(string node)
     signal termClicked(string term)
-    signal endPresentationRequested()
     signal otherScreenRequested()
 
     T.SplitView {
@@ -82,7 +81,7 @@ Item {
                 anchors.bottom: timelineRoom.top
                 anchors.bottomMargin: root.spacing
                 width: 232 * Theme.u
-                offersWrite: root.mode.current !== WindowMode.Free
+                offersWrite: root.content.hasTask
                 session: root.session
             }
             CaptionedStage {
@@ -93,11 +92,9 @@ Item {
                 anchors.top: parent.top
                 anchors.bottom: under.top
                 color: root.color
-                session: root.session
-                second: root.second
                 lessons: root.lessons
                 laboratory: root.laboratory
-                mode: root.mode
+                content: root.content
                 panes: root.panes
                 spacing: root.spacing
                 low: root.low
@@ -116,9 +113,7 @@ Item {
                 session: root.session
                 opener: root.opener
                 replaced: root.preparing
-                onOpenAsked: root.openRequested()
-                onAgain: root.opener.openAgain()
-                onNewCluster: root.opener.openNew(5)
+                commands: root.commands
             }
             PreparingScreen {
                 anchors.fill: stateScreen
@@ -132,11 +127,12 @@ Item {
                 anchors.left: parent.left
                 anchors.right: parent.right
                 anchors.bottom: timelineRoom.top
-                anchors.bottomMargin: active && !root.mode.breakRaft ? root.spacing : 0
+                anchors.bottomMargin: active && !root.content.breakRaft ? root.spacing : 0
                 height: (item as LaboratorySteps)?.implicitHeight
                         ?? (active ? Math.min(250 * Theme.u, parent.height * 0.3) : 0)
-                active: root.mode.breakRaft || (root.panes.inspecting && root.panes.feedShown && !root.panes.stageAlone)
-                sourceComponent: root.mode.breakRaft ? scheduleSteps : feed
+                active: root.content.breakRaft
+                        || (root.panes.inspecting && root.panes.feedShown && !root.panes.stageAlone)
+                sourceComponent: root.content.breakRaft ? scheduleSteps : feed
             }
             Item {
                 id: timelineRoom
@@ -155,14 +151,13 @@ Item {
 
             T.SplitView.preferredWidth: Math.min(idealWidth * Theme.u, parts.width - stageSide.minWidth - 2 * Theme.gap)
             T.SplitView.minimumWidth: 260 * Theme.u
-            session: root.session
+            commands: root.commands
             lessons: root.lessons
-            mode: root.mode
+            content: root.content
             panes: root.panes
             presenting: root.presenting
             guided: root.guided
             wide: root.width - root.sidebarWidth >= 1280 * Theme.u
-            onEndPresentationRequested: root.endPresentationRequested()
             onOtherScreenRequested: root.otherScreenRequested()
         }
     }
@@ -172,53 +167,42 @@ Item {
         x: parts.x
         y: root.height - root.bottomMargin - height
         width: root.spread ? parts.width : stageSide.width
-        height: root.mode.breakRaft ? 0 : root.mode.sheet ? 80 * Theme.u
-              : root.mode.inPuzzle ? Theme.controlHeight + 3 * Theme.gap : implicitHeight
-        visible: !root.mode.sheet && !root.mode.breakRaft && !root.mode.inPuzzle && !root.preparing
+        height: root.content.breakRaft ? 0 : root.content.sheet ? 80 * Theme.u
+              : root.content.inPuzzle ? Theme.controlHeight + 3 * Theme.gap : implicitHeight
+        visible: !root.content.sheet && !root.content.breakRaft && !root.content.inPuzzle && !root.preparing
         thin: !root.panes.lanesShown || root.panes.stageAlone || root.spread
         room: root.height * 0.3
         hits: root.pictures.hits
         session: root.session
         reserved: stepControls.visible ? stepControls.width + Theme.gap : 0
-        inLesson: root.mode.inLesson
-        feedShown: root.panes.feedShown
-        onBackRequested: stepControls.goBack()
-        onForwardRequested: stepControls.goOn()
-        onFeedToggled: root.panes.toggleFeed()
-        onLanesToggled: root.panes.lanesShown = !root.panes.lanesShown
-    }
-    Binding {
-        target: root.session.time
-        property: "viewOnly"
-        restoreMode: Binding.RestoreNone
-        value: (root.second?.session ?? null) !== null
-    }
-    Binding {
-        target: root.session.time
-        property: "freePlay"
-        restoreMode: Binding.RestoreNone
-        value: root.mode.current === WindowMode.Free
+        inLesson: root.content.inLesson
+        feedCommand: root.commands.named("events")
+        lanesCommand: root.commands.named("lanes")
+        commands.guided: root.content.guided
+        commands.pausable: !root.content.sheet && !root.content.breakRaft && !root.content.inPuzzle
+        commands.onBackRequested: captionedStage.caption.story.goBack()
+        commands.onForwardRequested: captionedStage.caption.story.goOn()
+        commands.onReplayRequested: captionedStage.caption.story.again()
     }
     StepButtons {
         id: stepControls
         anchors.right: timelineBar.right
-        anchors.rightMargin: root.mode.sheet ? 0 : Theme.gapLarge
+        anchors.rightMargin: root.content.sheet ? 0 : Theme.gapLarge
         anchors.top: timelineBar.top
-        anchors.topMargin: ((timelineBar.flat || root.mode.sheet ? timelineBar.height : timelineBar.head) - height) / 2
+        anchors.topMargin: ((timelineBar.flat || large ? timelineBar.height : timelineBar.head) - height) / 2
         session: root.session
-        mode: root.mode
+        content: root.content
         caption: captionedStage.caption.story
         lessons: root.lessons
-        laboratory: root.mode.breakRaft ? root.laboratory : null
         brief: timelineBar.width < 1020 * Theme.u
         asksBeside: captionedStage.sidePanelOpen
-        visible: root.mode.inLesson && !root.preparing
-                 && (!root.mode.sheet || root.lessons.state !== LessonPlayer.Finished)
+        visible: root.content.inLesson && !root.preparing
+                 && (!root.content.sheet || root.lessons.state !== LessonPlayer.Finished)
     }
     // Qt 6.4's Loader cannot take components from a bound file.
     // qmllint disable unqualified
     Loader {
-        active: root.mode.sheet && !root.preparing
+        active: root.content.sheet && !root.preparing
         anchors.fill: timelineBar
         sourceComponent: SheetFooter {
             lessons: root.lessons
@@ -226,9 +210,9 @@ Item {
         }
     }
     Loader {
-        active: root.mode.inPuzzle
+        active: root.content.inPuzzle
         anchors.fill: timelineBar
-        sourceComponent: PlayedMoves { puzzle: root.mode.puzzle }
+        sourceComponent: PlayedMoves { commands: root.puzzleCommands }
     }
     Component {
         id: feed
@@ -242,12 +226,4 @@ Item {
         }
     }
     // qmllint enable unqualified
-
-    LessonRoom {
-        lessons: root.lessons
-        mode: root.mode
-        panes: root.panes
-        pictures: root.pictures
-        inspector: root.inspector
-    }
 }

@@ -57,8 +57,8 @@ Rectangle {
     }
     MouseArea { id: area; anchors.fill: parent; hoverEnabled: true; onClicked: latest.clear() }
     Hint {
-        text: root.text.length > 0 ? root.text : root.command
-        isData: root.text.length === 0
+        text: words.truncated ? root.text : root.command
+        isData: !words.truncated
         shown: area.containsMouse && (words.truncated || line.truncated)
     }
     PushButton {

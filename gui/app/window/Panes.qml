@@ -12,16 +12,17 @@ QtObject {
 
     required property Settings settings  // remember it
     property bool narrow: false
-    readonly property var kept: settings.panes
-    property bool controlsShown: kept.includes("controls")
-    property bool inspectorShown: kept.includes("inspector")
-    property bool feedShown: kept.includes("feed")
-    property bool lanesShown: kept.includes("lanes")  // the whole timeline, not its tape alone
-    property bool inspecting: kept.includes("inspect")  // the inspector has most of the window, the controls are folded
+    property bool temporary: false  // a lesson has arranged the panes, so they are not saved
+    property bool controlsShown: false
+    property bool inspectorShown: false
+    property bool feedShown: false
+    property bool lanesShown: false  // the whole timeline, not its tape alone
+    property bool inspecting: false  // the inspector has most of the window, the controls are folded
     // The ring labels its log cells with "writes" or "terms". With "values", the nodes also show their latest value.
-    property string labels: kept.includes("terms") ? "terms" : kept.includes("values") ? "values" : "writes"
+    readonly property var labelNames: ["writes", "terms", "values"]
+    property string labels: "writes"
     readonly property int looks: labels === "terms" ? 0 : Look.Values | (labels === "values" ? Look.DiscValue : 0)
-    property bool commandsShown: kept.includes("commands")  // each action's command appears beside the caption
+    property bool commandsShown: false  // each action's command appears beside the caption
     property bool stageAlone: false  // nothing but the picture, its caption and the tape
 
     readonly property bool sideShown: !stageAlone && (controlsShown || inspectorShown || feedShown)
@@ -31,31 +32,22 @@ QtObject {
     readonly property var open: Object.keys(states).filter(pane => states[pane])
     property bool complete: false
     Component.onCompleted: {
-        // From here on they are what the person makes of them.
-        controlsShown = controlsShown
-        inspectorShown = inspectorShown
-        feedShown = feedShown
-        lanesShown = lanesShown
-        inspecting = inspecting
-        labels = labels
-        commandsShown = commandsShown
+        show(Array.from(settings.panes))
         complete = true
     }
-    onOpenChanged: if (complete && before === null) settings.panes = open
+    onOpenChanged: if (complete && !temporary) settings.panes = open
 
-    property var before: null  // what was open when a lesson cleared the window
     function clear() {
-        before = before ?? open
         controlsShown = inspectorShown = feedShown = inspecting = stageAlone = false
     }
-    function restore() {
-        if (before === null)
-            return
-        controlsShown = before.includes("controls")
-        inspectorShown = before.includes("inspector")
-        feedShown = before.includes("feed")
-        inspecting = before.includes("inspect")
-        before = null
+    function show(names: var) {
+        controlsShown = names.includes("controls")
+        inspectorShown = names.includes("inspector")
+        feedShown = names.includes("feed")
+        lanesShown = names.includes("lanes")
+        inspecting = names.includes("inspect")
+        commandsShown = names.includes("commands")
+        labels = labelNames.find(name => names.includes(name)) ?? "writes"
     }
 
     function toggleControls() {

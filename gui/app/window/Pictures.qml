@@ -33,7 +33,7 @@ Item {
     property bool offersActions: false
     property MoveSource moves: null  // only in a puzzle
     readonly property bool hasBar: offersActions && (session.controllable || moves !== null)
-    readonly property real barWidth: moves ? moveBar.width : bar.width
+    readonly property alias commands: stageCommands
     readonly property real barRoom: hasBar ? bar.height + Theme.gap : 0
     property bool freePlay: false  // neither a lesson nor an exercise is open
     property bool hasActed: false  // on this cluster
@@ -43,10 +43,6 @@ Item {
 
     function closeFolds() {
         pane.closeFolds()
-    }
-    function usePartitionTool(on: bool) {
-        partitionTool = on
-        current = ViewList.indexOf("ring")
     }
 
     Connections {
@@ -67,7 +63,7 @@ Item {
         corner: root.corner
         onWipeAsked: node => root.wipeAsked(node)
         onRemoveAsked: node => root.removeAsked(node)
-        barSize: root.hasBar ? Qt.size(root.bare ? 0 : root.barWidth + Theme.gapLarge, bar.height) : Qt.size(0, 0)
+        barSize: root.hasBar ? Qt.size(root.bare ? 0 : bar.width + Theme.gapLarge, bar.height) : Qt.size(0, 0)
         showsLegend: !pastHint.visible
         moves: root.moves
         showsHint: root.moves ? root.moves.hint.length > 0 && !root.bare
@@ -104,7 +100,7 @@ Item {
             objectName: "viewPane"
             anchors.fill: parent
             anchors.bottomMargin: root.barRoom
-            offersActions: bar.visible
+            offersActions: bar.visible && !root.moves
             visible: root.name !== "ring" && !spaceTime.active
             session: root.session
             view: visible ? root.name : ""
@@ -119,29 +115,27 @@ Item {
     ActionBar {
         id: bar
         objectName: "actionBar"
-        visible: root.hasBar && !root.bare && !root.moves
+        visible: root.hasBar && !root.bare
         x: Theme.gapLarge
         y: root.height - height - Theme.gap
-        session: root.session
-        shownNode: root.showsStorage ? root.session.roster.selected : ""
-        narrow: root.width < (Theme.dark ? 680 : 780) * Theme.u
+        narrow: !root.moves && root.width < (Theme.dark ? 680 : 780) * Theme.u
         wide: root.width >= 1000 * Theme.u
-        freePlay: root.freePlay
-        partitioning: root.partitionTool
-        onPartitioningRequested: on => root.usePartitionTool(on)
-    }
-    MoveBar {
-        id: moveBar
-        visible: root.moves !== null && !root.bare
-        x: bar.x
-        y: root.height - height - Theme.gap
-        moves: root.moves
-        partitioning: root.partitionTool
-        onPartitioningRequested: on => root.usePartitionTool(on)
+        commands: StageCommands {
+            id: stageCommands
+            session: root.session
+            moves: root.moves
+            shownNode: root.showsStorage ? root.session.roster.selected : ""
+            freePlay: root.freePlay
+            partitioning: root.partitionTool
+            onPartitioningRequested: on => {
+                root.partitionTool = on
+                root.current = ViewList.indexOf("ring")
+            }
+        }
     }
     TextLabel {
-        anchors { right: parent.right; margins: Theme.gapLarge; verticalCenter: moveBar.verticalCenter }
-        visible: moveBar.visible && root.name !== "ring" && (root.moves?.all.length ?? 0) > 0
+        anchors { right: parent.right; margins: Theme.gapLarge; verticalCenter: bar.verticalCenter }
+        visible: bar.visible && root.name !== "ring" && (root.moves?.all.length ?? 0) > 0
         text: qsTr("Choose Ring to make a move.")
         color: Theme.color.accent
     }

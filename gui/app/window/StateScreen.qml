@@ -8,16 +8,15 @@ import QtQuick
 import Raftarium.App
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Rectangle {
     id: root
 
     required property Session session
     property ClusterOpener opener: null  // null: nothing else can be opened here
+    property CommandList commands: null  // likewise
     property bool replaced: false  // another screen shows the progress
-    signal again()
-    signal newCluster()
-    signal openAsked()
 
     readonly property bool failed: session.phase === Session.Failed
     readonly property bool needed: !replaced && session.phase !== Session.Live && session.phase !== Session.Replay
@@ -58,10 +57,10 @@ Rectangle {
         Row {
             anchors.horizontalCenter: parent.horizontalCenter
             spacing: Theme.gap
-            visible: root.session.phase !== Session.Opening
-            PushButton { visible: root.failed; text: qsTr("Try again"); primary: true; onClicked: root.again() }
-            PushButton { text: qsTr("New five-node cluster"); onClicked: root.newCluster() }
-            PushButton { visible: root.opener !== null; text: qsTr("Open…"); hint: qsTr("Open a cluster, a recording, a WAL or a running etcd (Ctrl+O)"); onClicked: root.openAsked() }
+            visible: root.commands !== null && root.session.phase !== Session.Opening
+            CommandButton { command: root.commands?.named("tryAgain") ?? null; visible: root.failed; primary: true }
+            CommandButton { command: root.commands?.named("newFive") ?? null }
+            CommandButton { command: root.commands?.named("open") ?? null }
         }
         RecentList {
             anchors.horizontalCenter: parent.horizontalCenter

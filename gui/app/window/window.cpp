@@ -3,7 +3,6 @@
 
 #include "gui/app/window/window.h"
 
-#include "gui/app/content/second_cluster.h"
 #include "gui/app/startup/options.h"
 #include "gui/kit/theme/clip.h"
 #include "gui/kit/theme/theme.h"
@@ -52,7 +51,10 @@ namespace {
 void leaveTextField(const QQuickWindow& window, QPointF pressed) {
     QQuickItem* item = window.activeFocusItem();
     if (!item || !item->flags().testFlag(QQuickItem::ItemAcceptsInputMethod)) return;
-    if (!item->contains(item->mapFromScene(pressed))) item->setFocus(false, Qt::MouseFocusReason);
+    // A field may name a larger area in which it keeps the focus.
+    const QQuickItem* area = item->property("focusArea").value<QQuickItem*>();
+    if (area == nullptr) area = item;
+    if (!area->contains(area->mapFromScene(pressed))) item->setFocus(false, Qt::MouseFocusReason);
 }
 
 // Qt aborts if it creates a context on an X server with GLX while no driver can be loaded.
@@ -78,16 +80,6 @@ bool hasAcceleratedOpenGl() {
     if (!surface.isValid() || !context.makeCurrent(&surface) || context.format().majorVersion() < 2) return false;
     const QByteArray renderer(reinterpret_cast<const char*>(context.functions()->glGetString(GL_RENDERER)));
     return !renderer.contains("llvmpipe") && !renderer.contains("softpipe");
-}
-
-// During "Try it yourself", the window shows a copy of the main session, and each of the two can have a second cluster.
-void retranslateOtherSessions(const QQuickWindow& window, const Session* mainSession) {
-    Session* const shown = window.property("session").value<Session*>();
-    if (shown != nullptr && shown != mainSession) shown->retranslate();
-    SecondCluster* const mainSecond = window.property("mainSecond").value<SecondCluster*>();
-    SecondCluster* const shownSecond = window.property("second").value<SecondCluster*>();
-    if (mainSecond != nullptr) mainSecond->retranslate();
-    if (shownSecond != nullptr && shownSecond != mainSecond) shownSecond->retranslate();
 }
 
 }  // namespace
@@ -125,17 +117,17 @@ std::shared_ptr<QQmlEngine> windowEngine() {
     static std::weak_ptr<QQmlEngine> current;
     if (auto engine = current.lock()) return engine;
     auto engine = std::make_shared<QQmlEngine>();
-    QObject::connect(engine.get(), &QQmlEngine::quit, qApp, &QCoreApplication::quit, Qt::QueuedConnection);
+    QObject::connect(engine.get(), &QQmlEngine::exit, qApp, &QCoreApplication::exit, Qt::QueuedConnection);
     engine->addImportPath(QStringLiteral("qrc:/qt/qml"));
     current = engine;
     return engine;
 }
 
-MainWindow::MainWindow(Session* session, ClusterOpener* opener, const QSize& size) : m_session(session) {
+MainWindow::MainWindow(WindowContent& content, ClusterOpener* opener, const QSize& size) : m_content(content) {
     QCoreApplication::instance()->installEventFilter(this);
     Clip::setRunnable(&Actions::runnable);
     if (forcesReducedMotion()) Theme::instance()->setReducedMotion(true);
-    QVariantMap properties{{QStringLiteral("mainSession"), QVariant::fromValue(session)},
+    QVariantMap properties{{QStringLiteral("content"), QVariant::fromValue(&content)},
                            {QStringLiteral("opener"), QVariant::fromValue(opener)}};
     const auto set = [&properties](const char* name, int value) {
         properties.insert(QString::fromLatin1(name), value);
@@ -171,8 +163,7 @@ bool MainWindow::eventFilter(QObject* object, QEvent* event) {
     if (event->type() == QEvent::LanguageChange && object == QCoreApplication::instance()) {
         m_engine->setUiLanguage(Language::current());
         m_engine->retranslate();
-        m_session->retranslate();
-        if (m_window) retranslateOtherSessions(*m_window, m_session);
+        m_content.retranslate();
     }
     if (event->type() == QEvent::MouseButtonPress && m_window && object == m_window)
         leaveTextField(*m_window, static_cast<QMouseEvent*>(event)->position());
@@ -194,9 +185,9 @@ QJsonObject MainWindow::shown() const {
 }
 
 bool MainWindow::isLoading() const {
-    const EntryOutcomes* outcomes = m_session->links()->outcomes();
+    const EntryOutcomes* outcomes = m_content.session()->links()->outcomes();
     const auto* workspace = m_window->property("workspaceItem").value<QQuickItem*>();
-    return m_session->offline()->state() == OfflineSource::Loading || (outcomes && outcomes->loading()) ||
+    return m_content.session()->offline()->state() == OfflineSource::Loading || (outcomes && outcomes->loading()) ||
            (workspace && workspace->property("busy").toBool());
 }
 

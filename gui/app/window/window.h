@@ -7,7 +7,7 @@
 #include "cluster/base/result.h"
 #include "gui/app/commands/key_places.h"
 #include "gui/app/content/cluster_opener.h"
-#include "gui/session/models/session.h"
+#include "gui/app/content/window_content.h"
 
 #include <QJsonObject>
 #include <QQmlEngine>
@@ -41,7 +41,7 @@ std::shared_ptr<QQmlEngine> windowEngine();
 class MainWindow : public QObject {
 public:
     // Without a valid size it is as large as is good to look at, or fills a smaller screen.
-    MainWindow(Session* session, ClusterOpener* opener, const QSize& size);
+    MainWindow(WindowContent& content, ClusterOpener* opener, const QSize& size);
     ~MainWindow() override;
     QQuickWindow* window() const { return m_window; }  // null if the QML failed to load; the reason is on stderr
     base::Status save(const QString& path) const;
@@ -55,7 +55,7 @@ protected:
     bool eventFilter(QObject* object, QEvent* event) override;
 
 private:
-    Session* const m_session;
+    WindowContent& m_content;
     KeyPlaces m_places;
     const std::shared_ptr<QQmlEngine> m_engine = windowEngine();
     QQuickWindow* m_window = nullptr;

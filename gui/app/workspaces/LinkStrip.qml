@@ -16,16 +16,18 @@ Item {
 
     required property Session session
     required property WorkspaceNavigator navigator
+    required property Command backCommand
+    readonly property bool inKeys: navigator.current === WorkspaceNavigator.Keys
     property var hints: []  // a list of {keys, text}, most important first
     property bool showsSelection: true  // false while the workspace shows something other than the selection
 
     readonly property var links: visible && showsSelection ? session.links.chips : []
-    readonly property int currentLink: navigator.current === "keys" ? CrossLinks.Revision : CrossLinks.Record
+    readonly property int currentLink: inKeys ? CrossLinks.Revision : CrossLinks.Record
     // This explains the dashed link that the user most likely wants.
     readonly property string note: {
         if (links.length === 0)
-            return navigator.current === "keys" ? qsTr("Select a version to see its log entry and WAL record.")
-                                                : qsTr("Click a record to see its log entry and revision.")
+            return inKeys ? qsTr("Select a version to see its log entry and WAL record.")
+                          : qsTr("Click a record to see its log entry and revision.")
         const order = [CrossLinks.Entry, CrossLinks.Revision, CrossLinks.Record, CrossLinks.Message]
         return order.map(link => links[link]).find(link => !link.known)?.hint ?? ""
     }
@@ -50,14 +52,13 @@ Item {
         id: chain
         anchors.verticalCenter: parent.verticalCenter
 
-        PushButton {
+        CommandButton {
             objectName: "linkBack"
             anchors.verticalCenter: parent.verticalCenter
             visible: root.navigator.canGoBack
             small: true
             text: qsTr("Back")
-            hint: qsTr("Return to where you followed the link (Alt+←)")
-            onClicked: root.navigator.goBack()
+            command: root.backCommand
         }
         Item {
             visible: root.navigator.canGoBack

@@ -14,7 +14,7 @@ Card {
     required property OfflineSource source
     required property WorkspaceNavigator navigator
     property bool replaying: false  // the store is unloaded while the whole WAL is replayed
-    readonly property bool forCluster: navigator.current === "cluster"
+    readonly property bool forCluster: navigator.current === WorkspaceNavigator.PostMortem
     readonly property bool walOnly: source.kind === OfflineSource.WalFolder
     readonly property bool restorable: forCluster && source.kind === OfflineSource.SnapshotFile && source.readable
     signal openRequested()
@@ -63,7 +63,7 @@ Card {
             PushButton {
                 visible: root.forCluster || root.walOnly
                 text: root.walOnly ? qsTr("Show the WAL") : qsTr("Browse keys")
-                onClicked: root.navigator.show(root.walOnly ? "wal" : "keys")
+                onClicked: root.navigator.show(root.walOnly ? WorkspaceNavigator.Wal : WorkspaceNavigator.Keys)
             }
             PushButton {
                 visible: root.forCluster || !root.replaying

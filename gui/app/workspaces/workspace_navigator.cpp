@@ -8,25 +8,32 @@
 namespace raftarium::gui {
 namespace {
 
-const QString kClusterWorkspace = QStringLiteral("cluster");
-const QString kKeysWorkspace = QStringLiteral("keys");
-const QString kWalWorkspace = QStringLiteral("wal");
+WorkspaceNavigator::Workspace workspaceNamed(const QString& name) {
+    return static_cast<WorkspaceNavigator::Workspace>(
+        std::max<qsizetype>(0, WorkspaceNavigator::names().indexOf(name)));
+}
 
 }  // namespace
 
-QStringList WorkspaceNavigator::names() { return {kClusterWorkspace, kKeysWorkspace, kWalWorkspace}; }
+QStringList WorkspaceNavigator::names() {
+    return {QStringLiteral("cluster"), QStringLiteral("keys"), QStringLiteral("wal")};
+}
+
+void WorkspaceNavigator::setName(const QString& name) {
+    if (names().contains(name)) show(workspaceNamed(name));
+}
 
 void WorkspaceNavigator::followSession() {
     if (session()) {
-        m_phase = session()->phase();
+        checkPhase();
         connect(session(), &Session::phaseChanged, this, &WorkspaceNavigator::checkPhase);
         connect(session()->offline(), &OfflineSource::pathsChanged, this, &WorkspaceNavigator::showOpenedFiles);
         connect(session()->offline(), &OfflineSource::stateChanged, this, &WorkspaceNavigator::showDeadMember);
         connect(session()->selection(), &Selection::workspaceRequested, this,
-                [this](const QString& name) { jump(name, position()); });
+                [this](const QString& name) { jump(workspaceNamed(name), position()); });
         connect(session()->selection(), &Selection::tabAsked, this, [this](const QString& tab) {
             m_isDefault = false;
-            if (m_current != kClusterWorkspace) jump(names().contains(tab) ? tab : kClusterWorkspace, position());
+            if (m_current != Stage) jump(workspaceNamed(tab), position());
         });
         showOpenedFiles();
     }
@@ -34,35 +41,34 @@ void WorkspaceNavigator::followSession() {
 
 void WorkspaceNavigator::setLocked(bool locked) {
     if (locked == m_locked) return;
-    if (locked) show(kClusterWorkspace);
+    if (locked) show(Stage);
     m_locked = locked;
     emit lockedChanged();
 }
 
-void WorkspaceNavigator::show(const QString& name) {
-    if (m_locked || !names().contains(name)) return;
+void WorkspaceNavigator::show(Workspace workspace) {
     m_history.clear();
-    switchTo(name);
+    switchTo(m_locked || workspace == PostMortem ? Stage : workspace);
 }
 
 WorkspaceNavigator::Position WorkspaceNavigator::position() const {
     return {m_current, session()->selection()->subject(), session()->roster()->marked()};
 }
 
-void WorkspaceNavigator::jump(const QString& name, Position from) {
+void WorkspaceNavigator::jump(Workspace workspace, Position from) {
     m_isDefault = false;
-    if (m_locked || name == m_current || !names().contains(name)) return;
+    if (m_locked || workspace == m_current) return;
     m_history.push_back(std::move(from));
-    switchTo(name);
+    switchTo(workspace);
 }
 
-void WorkspaceNavigator::switchTo(const QString& name) {
+void WorkspaceNavigator::switchTo(Workspace workspace) {
     // Keys and WAL show one member of a post-mortem at a time.
     OfflineSource* offline = session() ? session()->offline() : nullptr;
-    if (name != kClusterWorkspace && offline && offline->postMortem() && offline->path().isEmpty())
+    if (workspace != Stage && offline && offline->postMortem() && offline->path().isEmpty())
         offline->select(offline->paths().front());
-    if (name != m_current) m_isDefault = false;
-    m_current = name;
+    if (workspace != m_current) m_isDefault = false;
+    m_current = workspace;
     emit changed();
 }
 
@@ -70,12 +76,12 @@ void WorkspaceNavigator::followLink(int link) {
     if (!session() || m_locked) return;
     // Files on disk have no Log tab, so the WAL workspace shows their entries.
     const bool inWal = link == CrossLinks::Record || (link == CrossLinks::Entry && m_phase == Session::Offline);
-    const QString target = inWal ? kWalWorkspace : link == CrossLinks::Revision ? kKeysWorkspace : kClusterWorkspace;
+    const Workspace target = inWal ? Wal : link == CrossLinks::Revision ? Keys : Stage;
     if (target == m_current) return;
     Position from = position();
     if (!session()->links()->select(link)) return;
     jump(target, std::move(from));
-    if (target == kClusterWorkspace) session()->links()->openTab(link);
+    if (target == Stage) session()->links()->openTab(link);
 }
 
 void WorkspaceNavigator::goBack() {
@@ -90,9 +96,9 @@ void WorkspaceNavigator::goBack() {
 void WorkspaceNavigator::showOpenedFiles() {
     const OfflineSource* offline = session()->offline();
     if (offline->paths().isEmpty()) return;
-    if (offline->postMortem()) return show(kClusterWorkspace);
-    const bool wal = !offline->walFolder().isEmpty() && (m_current == kWalWorkspace || !offline->hasDatabase());
-    show(wal ? kWalWorkspace : kKeysWorkspace);
+    if (offline->postMortem()) return show(Stage);
+    const bool wal = !offline->walFolder().isEmpty() && (m_current == Wal || !offline->hasDatabase());
+    show(wal ? Wal : Keys);
     m_isDefault = true;
 }
 
@@ -105,14 +111,14 @@ void WorkspaceNavigator::showDeadMember() {
     const bool isDead = offline->state() == OfflineSource::Loaded
                             ? offline->info().needsRecovery || lostDatabase
                             : offline->state() == OfflineSource::Failed && !offline->walFolder().isEmpty();
-    if (isDead) show(kClusterWorkspace);
+    if (isDead) show(Stage);
 }
 
 // Only the Cluster workspace explains why something could not be opened.
 void WorkspaceNavigator::checkPhase() {
     const Session::Phase previous = std::exchange(m_phase, session()->phase());
     if (previous == m_phase) return;
-    show(previous == Session::Offline || m_phase == Session::Failed ? kClusterWorkspace : m_current);
+    show(previous == Session::Offline || m_phase == Session::Failed ? Stage : m_current);
 }
 
 }  // namespace raftarium::gui

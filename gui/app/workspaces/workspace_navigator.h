@@ -17,21 +17,28 @@ namespace raftarium::gui {
 class WorkspaceNavigator : public raftarium::gui::SessionModel {
     Q_OBJECT
     QML_ELEMENT
-    Q_PROPERTY(QString current READ current WRITE show NOTIFY changed)  // one of names()
+    Q_PROPERTY(Workspace current READ current NOTIFY changed)
+    Q_PROPERTY(QString name READ name WRITE setName NOTIFY changed)  // one of names()
     Q_PROPERTY(bool canGoBack READ canGoBack NOTIFY changed)
     // Lessons and Break Raft keep the window in the Cluster workspace.
     Q_PROPERTY(bool locked READ locked WRITE setLocked NOTIFY lockedChanged)
 
 public:
-    using SessionModel::SessionModel;
-    static QStringList names();
+    // Files have no stage, so the post-mortem takes its place.
+    enum Workspace { Stage, Keys, Wal, PostMortem };
+    Q_ENUM(Workspace)
 
-    QString current() const { return m_current; }
+    using SessionModel::SessionModel;
+    static QStringList names();  // as the command line and lessons call the first three
+
+    Workspace current() const { return m_current == Stage && m_phase == Session::Offline ? PostMortem : m_current; }
+    QString name() const { return names().at(m_current); }
+    void setName(const QString& name);  // ignores an unknown name
     bool canGoBack() const { return !m_history.empty(); }
     bool locked() const { return m_locked; }
     void setLocked(bool locked);
 
-    Q_INVOKABLE void show(const QString& name);
+    Q_INVOKABLE void show(raftarium::gui::WorkspaceNavigator::Workspace workspace);
     Q_INVOKABLE void followLink(int link);  // a position in CrossLinks::chips()
     Q_INVOKABLE void goBack();              // restores the workspace and the selection
 
@@ -42,19 +49,19 @@ signals:
 private:
     void followSession() override;
     struct Position {
-        QString workspace;
+        Workspace workspace;
         observe::Subject selection;
         QString node;
     };
 
     Position position() const;
-    void jump(const QString& name, Position from);
-    void switchTo(const QString& name);
+    void jump(Workspace workspace, Position from);
+    void switchTo(Workspace workspace);
     void showOpenedFiles();
     void showDeadMember();
     void checkPhase();
 
-    QString m_current = QStringLiteral("cluster");
+    Workspace m_current = Stage;  // never PostMortem
     std::vector<Position> m_history;
     Session::Phase m_phase = Session::Empty;
     bool m_locked = false;

@@ -42,6 +42,7 @@ T.MenuItem {
             Shortcut {
                 enabled: control.enabled && control.keys.length > 0 && control.menu !== null && control.menu.opened
                 sequence: control.keys
+                onActivatedAmbiguously: activated()  // the key of Quit works everywhere
                 onActivated: {
                     const menu = control.menu
                     control.triggered()

@@ -25,6 +25,7 @@ Item {
             shell.enter(line)
     }
 
+    TapHandler { onTapped: root.focusInput() }
     ConsoleModel {
         id: shell
         session: root.session
@@ -42,7 +43,7 @@ Item {
         anchors.centerIn: output
         z: 1  // the empty list would take the clicks
         visible: shell.empty && (root.offersExamples || !shell.available)
-        title: root.recorded ? qsTr("This is a recording") : shell.available ? qsTr("No commands yet") : qsTr("Cannot find raftariumctl")
+        title: root.recorded ? qsTr("No cluster is running here") : shell.available ? qsTr("No commands yet") : qsTr("Cannot find raftariumctl")
         text: root.recorded ? qsTr("The console needs a running cluster. Open a cluster to run commands.")
             : shell.available ? qsTr("Try one of these commands. Press Tab to complete a word, or ↑ to recall earlier commands.")
                                 : qsTr("The raftariumctl program is installed with the app and must be in the same folder or on your PATH.")
@@ -70,6 +71,7 @@ Item {
         cacheBuffer: 0  // see WatchesPanel
         boundsBehavior: Flickable.StopAtBounds
         C.ScrollBar.vertical: ThinScrollBar { overlay: true }
+        TapHandler { onTapped: root.focusInput() }
         property bool atEnd: true
         onMovementEnded: atEnd = atYEnd
         onContentHeightChanged: if (atEnd) toEnd.restart()
@@ -120,7 +122,7 @@ Item {
                     readOnly: true
                     selectByMouse: true
                     activeFocusOnPress: true
-                    wrapMode: block.isTable ? TextEdit.NoWrap : TextEdit.WrapAnywhere
+                    wrapMode: block.isTable ? TextEdit.NoWrap : TextEdit.Wrap
                     textFormat: TextEdit.PlainText
                     font.family: Theme.mono
                     font.preferShaping: false
@@ -215,12 +217,13 @@ Item {
             id: input
             objectName: "consoleInput"
             anchors { left: parent.left; right: cancel.visible ? cancel.left : parent.right; rightMargin: cancel.visible ? Theme.gap : 0 }
-            enabled: shell.available && !root.recorded
-            opacity: enabled ? 1 : 0.45
+            readOnly: !shell.available || root.recorded  // it still takes the focus, so typing runs no shortcuts
+            opacity: readOnly ? 0.45 : 1
             placeholderText: shell.running ? qsTr("Input for the command (Ctrl+D to finish)")
                                            : qsTr("etcdctl or raftariumctl command")
             focus: true
 
+            readonly property Item focusArea: root  // see MainWindow
             property var found: []
             property int picked: -1
             readonly property int firstShown: Math.max(0, Math.min(picked - 2, found.length - 6))
@@ -251,6 +254,8 @@ Item {
             onTextChanged: suggest()
             onTextEdited: if (text.includes("\n")) showFirstOf(Array.from(shell.splitLines(text)).concat(queued))
             onAccepted: {
+                if (readOnly)
+                    return
                 if (picked >= 0) {
                     take(picked)
                     return

@@ -55,7 +55,10 @@ Item {
         visible: rules.member.length > 0 && !rules.hidden
         model: rules.list
         clip: true
-        cacheBuffer: 4000  // few rows; without it their heights are guessed
+        cacheBuffer: 0  // see WatchesPanel
+        // All rows are created, or their heights would be guessed.
+        displayMarginBeginning: 4000
+        displayMarginEnd: 4000
         boundsBehavior: Flickable.StopAtBounds
         delegate: RuleRow {
             width: list.width

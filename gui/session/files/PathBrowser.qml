@@ -24,7 +24,9 @@ Column {
     readonly property var kinds: ({
         [PathKind.Recording]: qsTr("recording"), [PathKind.Log]: qsTr("contains a WAL"),
         [PathKind.Snapshot]: qsTr("snapshot"), [PathKind.Cluster]: qsTr("cluster"),
-        [PathKind.Situation]: qsTr("situation")
+        [PathKind.Situation]: qsTr("situation"), [PathKind.Lesson]: qsTr("lesson"),
+        [PathKind.Exercise]: qsTr("exercise or puzzle"), [PathKind.Schedule]: qsTr("schedule"),
+        [PathKind.Submissions]: qsTr("submissions"), [PathKind.Keys]: qsTr("JSON")
     })
 
     function enter(row: pathRow) {
@@ -69,6 +71,7 @@ Column {
 
         ListView {
             id: list
+            cacheBuffer: 0  // see WatchesPanel
             anchors { fill: parent; margins: 1 }
             clip: true
             model: paths.rows

@@ -22,6 +22,11 @@ PathInfo inspectPath(const QString& path) {
     if (type.kind == FileKind::situation || type.kind == FileKind::repackedSituation)
         return {PathKind::Situation, place};
     if (type.isDatabase()) return {PathKind::Snapshot, place};
+    if (type.kind == FileKind::lesson) return {PathKind::Lesson, place};
+    if (type.kind == FileKind::exercise) return {PathKind::Exercise, place};
+    if (type.kind == FileKind::schedule) return {PathKind::Schedule, place};
+    if (type.kind == FileKind::json) return {PathKind::Keys, place};
+    if (type.isZip() && type.content == FileKind::recording) return {PathKind::Submissions, place};
     // These two are opened through their folders.
     if (type.kind == FileKind::walSegment && archive::hasWalSegmentName(place.toStdString()))
         return {PathKind::Log, folder};

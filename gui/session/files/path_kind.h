@@ -24,8 +24,13 @@ public:
         Log,        // a Raftarium or etcd write-ahead log or data directory
         Snapshot,   // a file from `etcdctl snapshot save`, or an etcd database
         Situation,  // a cluster that was saved at one moment
-        Cluster,    // a saved cluster's folder
-        Address     // a remote cluster, which has no path
+        Lesson,
+        Exercise,  // or a puzzle
+        Schedule,
+        Submissions,  // a zip archive of recordings
+        Keys,         // a JSON file, which may hold keys to import
+        Cluster,      // a saved cluster's folder
+        Address       // a remote cluster, which has no path
     };
     Q_ENUM(Kind)
 };

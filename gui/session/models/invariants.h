@@ -34,7 +34,7 @@ class Invariants : public QAbstractListModel {
     // Somebody reads what was checked: the texts are kept up to date.
     Q_PROPERTY(bool detailed READ detailed WRITE setDetailed NOTIFY changed)
     // A rule is off on purpose: a light that turns red neither stops the view nor opens anything.
-    Q_PROPERTY(bool expected MEMBER m_expected NOTIFY changed)
+    Q_PROPERTY(bool expected MEMBER m_expected WRITE setExpected NOTIFY changed)
 
 public:
     enum Roles { NameRole = Qt::UserRole, MeaningRole, StateRole, DetailRole };
@@ -78,6 +78,11 @@ public:
     // Goes to the instant of a fact, and selects its event and its member.
     Q_INVOKABLE void showEarlier();
     Q_INVOKABLE void showLater();
+
+    void setExpected(bool expected) {
+        m_expected = expected;
+        emit changed();
+    }
 
 signals:
     void changed();

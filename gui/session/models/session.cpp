@@ -59,6 +59,7 @@ Session::Session(Clock clock, Settings* settings, QObject* parent)
     connect(&m_rewind, &RewindControl::changed, this, again);
     connect(this, &Session::eventsArriving, &m_rewind, &RewindControl::noteEvents);
     connect(&m_actions, &Actions::started, this, again);
+    connect(&m_chaos, &ChaosControl::refused, this, [this](const QString& text) { m_actions.say(text, {}, true); });
     connect(&m_selection, &Selection::changed, this, again);
     connect(&m_marks, &Marks::changed, this, again);
     connect(&m_invariants, &Invariants::broke, this, [this](qint64 atNs, const QString& what) {
@@ -296,6 +297,7 @@ void Session::close() {
     enter(Empty, {}, {});
     emit phaseChanged();
     emit frameAdvanced();  // no more frames follow, so this one clears the views
+    emit closed();
 }
 
 void Session::fail(const QString& text) {

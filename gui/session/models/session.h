@@ -186,6 +186,7 @@ public:
 
 signals:
     void phaseChanged();
+    void closed();  // whatever belongs to the cluster or the files that were open must end too
     void readOn();
     void eventsArriving(const std::vector<raftarium::observe::Event>& events);  // just before they enter the history
     void recordingRead(const QString& error);  // all of it; or why not, and then what came before it is there

@@ -23,6 +23,10 @@ QtObject {
     }
     readonly property Connections toasts: Connections {
         target: root.session.actions
+        function onErrorsOutdated() {
+            if (root.bad)
+                root.clear()
+        }
         function onToast(text: string, command: string, bad: bool) {
             root.text = text
             root.command = command
@@ -31,11 +35,17 @@ QtObject {
         }
     }
 
+    readonly property Connections closing: Connections {
+        target: root.session
+        function onClosed() { root.clear() }
+    }
+
     function clear() {
         text = ""
         command = ""
     }
 
+    onSessionChanged: clear()
     // This stays until the cluster runs, because the teacher is probably looking at the other program.
     onWaitingTextChanged: {
         text = waitingText

@@ -156,7 +156,7 @@ FullWindowPage {
             catalog: catalog
             quickMode: root.quickMode
             onQuickModeToggled: root.quickModeToggled()
-            onLessonFileChosen: path => root.startRequested(CourseCatalog.Lesson, path, 1)
+            onLessonFileChosen: path => root.startRequested(CourseCatalog.Lesson, path, 0)
             onExerciseFileRequested: root.exerciseFileRequested()
             onSubmissionsRequested: root.submissionsRequested()
         }

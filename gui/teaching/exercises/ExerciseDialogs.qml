@@ -14,9 +14,6 @@ Item {
     function openExerciseFile() {
         (student.item as StudentDialogs)?.chooseFile()
     }
-    function confirmQuit(): bool {
-        return (student.item as StudentDialogs)?.confirmQuit() ?? true
-    }
     function openSubmissions() {
         if (!grades)
             return

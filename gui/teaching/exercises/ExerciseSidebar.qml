@@ -5,13 +5,21 @@
 // teacher is replaying. In a narrow window, the task panel folds up, and covers the workspace when unfolded.
 import QtQuick
 import Raftarium.Exercises
+import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Item {
     id: root
 
     property ExerciseRunner runner: null
     property GradeBook grades: null
+    required property Session session
+    readonly property PuzzleCommands puzzleCommands: PuzzleCommands {
+        session: root.session
+        puzzle: root.runner?.puzzle ?? null
+    }
+    readonly property CommandGroup submissionCommands: (submission.item as SubmissionPanel)?.commands ?? null
     property real windowWidth
     property real workspaceWidthMin  // what the rest of the window needs
 
@@ -54,10 +62,12 @@ Item {
         active: root.puzzleShown
         sourceComponent: PuzzlePanel {
             runner: root.runner
+            commands: root.puzzleCommands
             onLessonRequested: name => root.lessonRequested(name)
         }
     }
     Loader {
+        id: submission
         anchors.fill: parent
         active: root.submissionShown
         sourceComponent: SubmissionPanel { book: root.grades }

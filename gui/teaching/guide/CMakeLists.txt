@@ -1,6 +1,6 @@
 raftarium_gui_area(guide MODULE Raftarium.Guide
-  IMPORTS Raftarium.Models Raftarium.Theme
-  DEPS raftarium_gui_models raftarium_gui_theme raftarium_control raftarium_lesson)
+  IMPORTS Raftarium.Models Raftarium.Theme Raftarium.Widgets
+  DEPS raftarium_gui_models raftarium_gui_theme raftarium_gui_widgets raftarium_control raftarium_lesson)
 
 # The app has the user's guide, and the users' reference pages that it links to. The pictures are a resource of their
 # own, so that editing a page does not compile them again.

@@ -9,6 +9,7 @@ import QtQuick
 import QtQuick.Templates as T
 import Raftarium.Guide
 import Raftarium.Theme
+import Raftarium.Widgets
 
 T.Popup {
     id: root
@@ -68,7 +69,11 @@ T.Popup {
     }
 
     contentItem: Item {
-        AppearanceKeys { enabled: root.opened }
+        AppearanceCommands { id: appearance }
+        CommandKeys {
+            enabled: root.opened
+            commands: CommandList { groups: [appearance] }
+        }
         Keys.onPressed: event => {
             const screens = {[Qt.Key_Up]: -0.1, [Qt.Key_Down]: 0.1, [Qt.Key_PageUp]: -0.9, [Qt.Key_PageDown]: 0.9,
                              [Qt.Key_Home]: -1000, [Qt.Key_End]: 1000}[event.key]

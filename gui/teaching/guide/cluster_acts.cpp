@@ -95,13 +95,9 @@ void ClusterActs::ofCluster(Session& session) {
     const auto& endpoints = session.roster()->endpoints();
     if (std::ranges::all_of(endpoints, [](const auto& one) { return one.can().timerControl; }))
         add(held ? tr("Resume election timers") : tr("Hold election timers"), control::holdTimers(!held));
-    if (endpoints.empty() || std::ranges::any_of(endpoints, [](const auto& one) { return one.can().linkFaults; }))
-        add(tr("Heal all links"), control::HealAll{});
     // A remote cluster's history is compacted only in the Storage panel, which asks first.
     if (std::ranges::all_of(endpoints, [](const auto& one) { return one.can().localProcess; }))
         add(tr("Compact the store"), control::Compact{});
-    add(tr("Add a node"), control::AddNode{false});
-    add(tr("Add a learner"), control::AddNode{true});
     const std::pair<QString, control::PacePreset> paces[] = {{tr("Pace: classroom"), control::PacePreset::classroom},
                                                              {tr("Pace: paper"), control::PacePreset::paper},
                                                              {tr("Pace: etcd"), control::PacePreset::etcd}};

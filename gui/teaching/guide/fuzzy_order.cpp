@@ -53,6 +53,14 @@ int fitOfWord(const QString& word, const QString& text) {
     return size == 0 ? 0 : std::max(0, *std::max_element(best.begin(), best.end()));
 }
 
+// Ignores the dots of "Open…", and the note of "Kill n3 (SIGKILL)".
+bool isExactMatch(const QString& query, const QString& title) {
+    const auto core = [](const QString& text) {
+        return text.section(u'(', 0, 0).remove(QLatin1String("...")).remove(u' ');
+    };
+    return core(title).compare(core(query), Qt::CaseInsensitive) == 0;
+}
+
 bool hasWords(const QString& query, const QString& text) {
     const QStringList words = query.split(QLatin1Char(' '), Qt::SkipEmptyParts);
     return std::all_of(words.begin(), words.end(),
@@ -117,6 +125,8 @@ void FuzzyOrder::sort() {
         m_order.removeIf([&](int at) { return fitOf(at) == 0 || fitOf(at) * 5 < best * 3; });
         std::stable_sort(m_order.begin(), m_order.end(), [&](int a, int b) { return fitOf(a) > fitOf(b); });
         mergeTopicMatches(query);
+        std::stable_partition(m_order.begin(), m_order.end(),
+                              [&](int at) { return isExactMatch(query, m_entries[at].value(0)); });
     }
     emit changed();
 }

@@ -8,6 +8,7 @@ pragma ComponentBehavior: Bound
 import QtQuick
 import Raftarium.Laboratory
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Card {
     id: root
@@ -15,9 +16,8 @@ Card {
     required property Laboratory laboratory
     property bool low: false  // the window is
     readonly property bool brief: low || laboratory.ruleEnabled
-    readonly property bool moving: laboratory.status === Laboratory.Moving
-    readonly property bool ended: laboratory.status === Laboratory.Ended
-    readonly property int at: moving ? laboratory.played : laboratory.shown - 1
+    readonly property ScheduleCommands commands: ScheduleCommands { laboratory: root.laboratory }
+    readonly property int at: commands.moving ? laboratory.played : laboratory.shown - 1
     readonly property int count: Math.max(1, laboratory.steps.count)
     // Only whole cards are shown.
     readonly property int cardsInView: Math.max(1, Math.min(count, Math.floor(cards.width / (280 * Theme.u))))
@@ -44,7 +44,8 @@ Card {
 
     TextLabel {
         objectName: "laboratoryTitle"
-        readonly property bool costs: root.ended && root.laboratory.ruleEnabled && root.laboratory.costs.length > 0
+        readonly property bool costs: root.commands.ended && root.laboratory.ruleEnabled
+                                      && root.laboratory.costs.length > 0
         anchors.left: parent.left
         anchors.right: buttons.left
         anchors.top: parent.top
@@ -63,34 +64,26 @@ Card {
         id: buttons
         anchors { right: parent.right; top: parent.top; margins: Theme.gap }
         spacing: Theme.gap
-        PushButton {
+        CommandButton {
             objectName: "laboratoryBack"
             text: qsTr("← Step")
-            enabled: root.laboratory.shown > 0 && !root.moving
-            onClicked: root.laboratory.back()
+            command: root.commands.named("scheduleBack")
         }
-        PushButton {
+        CommandButton {
             objectName: "laboratoryNext"
             text: qsTr("Step →")
-            enabled: root.laboratory.shown < root.laboratory.played || root.laboratory.status === Laboratory.Waiting
-                     || root.laboratory.paused
             primary: enabled
-            onClicked: root.laboratory.next()
+            command: root.commands.named("scheduleNext")
         }
-        PushButton {
+        CommandButton {
             objectName: "laboratoryPlay"
-            readonly property bool over: root.ended || root.laboratory.status === Laboratory.Failed
             width: Math.max(implicitWidth, 5.6 * Theme.bodySize)
-            text: over ? qsTr("Replay")
-                : root.laboratory.playing || (root.moving && !root.laboratory.paused) ? qsTr("Pause") : qsTr("Play")
-            onClicked: over ? root.laboratory.again(root.laboratory.ruleEnabled) : root.laboratory.togglePlayback()
+            command: root.commands.named(root.commands.over ? "scheduleReplay" : "schedulePlay")
         }
-        PushButton {
+        CommandButton {
             objectName: "laboratoryRuled"
-            text: root.laboratory.ruleEnabled ? qsTr("Without the rule") : qsTr("Replay with the rule →")
-            enabled: root.ended || root.laboratory.ruleEnabled
             primary: enabled && !root.laboratory.ruleEnabled
-            onClicked: root.laboratory.again(!root.laboratory.ruleEnabled)
+            command: root.commands.named("scheduleRule")
         }
     }
     Flickable {
@@ -124,6 +117,4 @@ Card {
             }
         }
     }
-    Shortcut { sequences: ["Right", "PgDown"]; onActivated: root.laboratory.next() }
-    Shortcut { sequences: ["Left", "PgUp"]; onActivated: root.laboratory.back() }
 }

@@ -61,14 +61,11 @@ void Laboratory::setLanguage(const QString& name) {
 base::Status Laboratory::tryOpen(const QString& wanted) {
     auto found = laboratory::findSchedule(wanted.toStdString());
     if (!found) return found.error();
+    m_source = wanted;
     m_schedule = std::move(*found);
     m_difference.reset();
     again(false);
     return {};
-}
-
-void Laboratory::open(const QString& wanted) {
-    if (const base::Status opened = tryOpen(wanted); !opened) m_session.actions()->say(say(opened.error()), {}, true);
 }
 
 void Laboratory::again(bool ruleEnabled) {

@@ -74,6 +74,7 @@ public:
     bool active() const { return m_status != Closed; }
     Status status() const { return m_status; }
     QString name() const { return QString::fromStdString(m_schedule.name); }
+    QString source() const { return m_source; }  // as passed to tryOpen()
     QString title() const { return inLanguage(m_schedule.title); }
     QString sentence() const;
     Looks looks() const;
@@ -95,7 +96,6 @@ public:
 
     // Opens Break Raft with a built-in schedule or a schedule file.
     base::Status tryOpen(const QString& schedule);
-    Q_INVOKABLE void open(const QString& schedule);
     Q_INVOKABLE void leave();
     Q_INVOKABLE void next();                   // runs the next step, finishes a paused one, or shows one that has run
     Q_INVOKABLE void back();                   // shows the previous step
@@ -143,7 +143,7 @@ private:
     std::optional<laboratory::Difference> m_difference;
     std::uint64_t m_play = 0;  // identifies the run, so that stale results are ignored
     Status m_status = Closed;
-    QString m_error;
+    QString m_source, m_error;
     QTimer m_pause;  // the reading pause before a step and between automatic steps
     int m_shown = 0;
     std::string m_language{base::kEnglish};

@@ -36,6 +36,7 @@ Column {
         }
         CountHandsButton {
             id: countHands
+            question: root.lessons.question
             x: root.width - width
             visible: choices.asking
         }
@@ -74,7 +75,6 @@ Column {
         lessons: root.lessons
         visible: !root.compact
         horizontal: true
-        counting: countHands.checked
         textSize: Theme.bodySize
         choicePadding: 0.75 * Theme.gap
     }

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// LessonChoices lists the choices of the current question in a column or a row. Their letters and ↑ ↓ choose one.
+// LessonChoices lists the choices of the current question in a column or a row.
 // If the question is answered on the picture or typed, such choices are listed only once they matter, or for a vote.
 pragma ComponentBehavior: Bound
 
@@ -14,7 +14,7 @@ Grid {
 
     required property LessonPlayer lessons
     property bool horizontal: false
-    property bool counting: false  // the teacher is counting hands
+    readonly property bool counting: question.counting && !forAudience
     property bool forAudience: false  // visible totals would sway the class
     property int textSize: Theme.titleSize
     property real choicePadding: Theme.gap
@@ -26,11 +26,6 @@ Grid {
     readonly property bool voting: counting || lessons.live.round > 0 || question.totalBefore + question.totalAfter > 0
     readonly property bool picking: question.pick.length > 0 && !voting
     readonly property int cellWidth: Math.floor((width - (columns - 1) * spacing) / columns)
-
-    function move(by: int) {
-        const chosen = question.chosen, listed = question.listed
-        question.choose(chosen < 0 ? (by > 0 ? 0 : listed - 1) : (chosen + by + listed) % listed)
-    }
 
     columns: !horizontal ? 1 : picking ? 3 : Math.max(1, count)
     spacing: Theme.gap
@@ -64,22 +59,6 @@ Grid {
             padding: root.choicePadding
             onPicked: root.question.choose(index)
             onVotesEdited: (afterDiscussion, votes) => root.question.setVotes(index, afterDiscussion, votes)
-
-            Shortcut {
-                sequence: item.choice.letter
-                enabled: root.selectable && !(root.picking && item.choice.pickable)
-                onActivated: item.picked()
-            }
         }
-    }
-    Shortcut {
-        sequence: "Down"
-        enabled: root.selectable
-        onActivated: root.move(1)
-    }
-    Shortcut {
-        sequence: "Up"
-        enabled: root.selectable
-        onActivated: root.move(-1)
     }
 }

@@ -127,7 +127,6 @@ Card {
                 width: parent.width
                 spacing: Math.min(Theme.gap, page.spacing)
                 lessons: root.lessons
-                counting: countHands.checked
                 forAudience: !root.buttonsShown
                 textSize: Math.round(root.choiceSizes[root.density])
                 choicePadding: page.spacing
@@ -143,7 +142,7 @@ Card {
         visible: root.asking && root.buttonsShown
         spacing: Theme.gap
 
-        CountHandsButton { id: countHands }
+        CountHandsButton { question: root.question }
         VoteAgainButton { live: root.lessons.live }
         PushButton {
             objectName: "lessonReveal"

@@ -77,6 +77,7 @@ base::Status LessonPlayer::tryOpen(const QString& source, int step, bool onEtcd)
     m_view.reset();
     m_playback.source = source;
     m_playback.row = m_catalog.describe(*found);
+    if (step == 0) step = m_catalog.positionIn(*found).step;  // where the user left off
     const auto resumeStep = static_cast<std::size_t>(std::clamp(step, 1, m_playback.row.steps) - 1);
     std::vector<lesson::Answer> answers = m_catalog.positionIn(*found).answers;
     m_runner = std::make_unique<LessonRunner>(std::move(*found), resumeStep, std::move(answers), m_worker);
@@ -116,6 +117,7 @@ void LessonPlayer::drop() {
     const auto runner = std::move(m_runner);  // the question model points to its run until publish()
     m_playback = {};
     m_view.reset();
+    m_question.setProperty("counting", false);
     publish();
 }
 
@@ -192,6 +194,8 @@ void LessonPlayer::followRun() {
     }
     if (position == previous) return;
     if (previous.second == Phase::task) m_session.load()->stop();  // the following steps describe a quiet cluster
+    if (previous.second == Phase::task || previous.second == Phase::question)
+        emit m_session.actions()->errorsOutdated();
     // A step without text can begin and end within one update. Its view still applies to the steps after it.
     const std::size_t firstUnseen = previous.first + (previous.second == Phase::starting ? 0 : 1);
     if (run.phase() == Phase::starting ? run.step() > firstUnseen : newStep) beginStep();

@@ -130,6 +130,7 @@ public:
     bool active() const { return m_shown.lesson.active; }
     bool suspended() const { return m_shown.lesson.suspended; }
     const lesson::Run* run() const { return m_runner ? &m_runner->run() : nullptr; }
+    QString source() const { return m_playback.source; }
     QString name() const { return m_shown.lesson.row.name; }
     LessonRow lessonRow() const { return m_shown.lesson.row; }
     bool sheet() const { return m_shown.lesson.sheet; }

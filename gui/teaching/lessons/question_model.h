@@ -37,6 +37,7 @@ class QuestionModel : public QObject {
     Q_PROPERTY(int totalAfter READ totalAfter NOTIFY choicesChanged)
     Q_PROPERTY(QString voteSummary READ voteSummary NOTIFY choicesChanged)   // "A 9 → 4 · B 3 → 8", or empty
     Q_PROPERTY(bool chosenByClass READ chosenByClass NOTIFY choicesChanged)  // the chosen answer won the vote
+    Q_PROPERTY(bool counting MEMBER m_counting NOTIFY countingChanged)       // the teacher is counting hands
     Q_PROPERTY(bool revealed READ revealed NOTIFY choicesChanged)
     Q_PROPERTY(QList<raftarium::gui::ResultRow> results READ results NOTIFY resultsChanged)
     Q_PROPERTY(QString score READ score NOTIFY resultsChanged)  // see scoreText()
@@ -65,6 +66,7 @@ public:
     QList<ResultRow> results() const { return m_results; }
     QString score() const { return m_score; }
 
+    Q_INVOKABLE bool isPickable(int choice) const { return choices().at(static_cast<std::size_t>(choice)).pickable; }
     Q_INVOKABLE void choose(int choice);
     Q_INVOKABLE void pickValue(const QString& value);  // see cluster/lesson/pick.h
     Q_INVOKABLE void setVotes(int choice, bool afterDiscussion, int votes);
@@ -79,6 +81,7 @@ public:
 signals:
     void questionChanged();
     void choicesChanged();
+    void countingChanged();
     void resultsChanged();
     void saveFailed(const QString& message);
 
@@ -103,6 +106,7 @@ private:
     std::string m_language;
     Question m_question;
     RowModel<ChoiceRow> m_choices;
+    bool m_counting = false;
     QList<ResultRow> m_results;
     QString m_score;
 };

@@ -143,7 +143,6 @@ SmoothRectangle {
         color: Theme.color.accent
         horizontalAlignment: Text.AlignRight
     }
-    Shortcut { enabled: root.visible && !(root.Window.activeFocusItem instanceof TextInput); sequence: "G"; onActivated: stage.messageFocus = (stage.messageFocus + 1) % 3 }
 
     Legend {
         id: legend

@@ -24,10 +24,16 @@ StageItem::StageItem(QQuickItem* parent) : SessionItem(parent) {
 }
 
 void StageItem::followSession() {
+    const auto clearLegend = [this] {
+        m_signs = {};
+        emit kindsChanged();
+    };
+    clearLegend();
     m_scene.frame().ids.clear();
     m_scene.frame().state = nullptr;
     if (session()) {
         connect(session(), &Session::frameAdvanced, this, &StageItem::frame);
+        connect(session(), &Session::closed, this, clearLegend);
         // What is shown of another cluster is gone by now.
         connect(session(), &Session::phaseChanged, this, [this] {
             m_scene.frame().state = nullptr;

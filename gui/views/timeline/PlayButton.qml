@@ -6,8 +6,9 @@
 import QtQuick
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 
-PushButton {
+CommandButton {
     id: button
 
     required property Session session
@@ -19,7 +20,6 @@ PushButton {
     primary: true
     text: !stands ? qsTr("Pause") : session.time.controlsCluster ? qsTr("Run") : qsTr("Play")
     hint: session.time.pauseHint
-    onClicked: session.time.togglePause()
 
     TextMetrics { id: longest; font: label.font; text: qsTr("Pause") }
     contentItem: Item {

@@ -8,6 +8,7 @@ import QtQuick
 import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Timeline
+import Raftarium.Widgets
 
 Card {
     id: root
@@ -18,12 +19,9 @@ Card {
     property real room: Infinity    // the greatest height that it may take
     property real reserved: 0       // kept free at the right end of the first row, for a lesson's buttons
     property bool inLesson: false   // the lesson has its own Back and Next, and its stage needs the height
-    property bool feedShown: false
-    property bool offersPanes: true  // the buttons for the event feed and the lanes
-    signal backRequested()
-    signal forwardRequested()  // to the next caption
-    signal feedToggled()
-    signal lanesToggled()
+    property Command feedCommand: null  // without it, there are no buttons for the event feed and the lanes
+    property Command lanesCommand: null
+    readonly property alias commands: timeCommands
 
     readonly property real free: width - reserved
     readonly property bool brief: free < (Theme.dark ? 1000 : 1100) * Theme.u
@@ -39,13 +37,16 @@ Card {
     readonly property bool twoRows: stacked || !flat
     readonly property real fullLeast: head + 61 * Theme.u + 4 * Theme.smallSize + (lanes + 1.3) * 8 * Theme.u
 
-    // Sets a mark at the playhead, and asks for its name.
-    function mark() { tape.mark() }
-
     // A fraction would pass on to the stage's height, and leave a seam in its exported pictures.
     implicitHeight: Math.floor(flat ? tapeHeight + Theme.gap + (stacked ? head : Theme.gap)
                                     : Math.min(room, fullLeast + (lanes + 1.3) * 9 * Theme.u))
 
+    TimeCommands {
+        id: timeCommands
+        session: root.session
+        tapeShown: root.visible
+        onBookmarkRequested: tape.mark()
+    }
     Row {
         id: transport
         x: Theme.gapLarge
@@ -54,7 +55,7 @@ Card {
         spacing: Theme.gapSmall
         enabled: root.session.phase !== Session.Empty
 
-        PushButton {
+        CommandButton {
             objectName: "backButton"
             visible: !root.inLesson
             height: root.buttonHeight
@@ -62,15 +63,15 @@ Card {
             text: root.brief ? "‹" : qsTr("‹ Back")
             isData: root.brief
             Accessible.name: qsTr("Back")
-            hint: qsTr("Go back to the previous caption (←)")
-            onClicked: root.backRequested()
+            command: timeCommands.named("back")
         }
         PlayButton {
             implicitHeight: root.buttonHeight
             brief: root.brief
             session: root.session
+            command: timeCommands.named("pause")
         }
-        PushButton {
+        CommandButton {
             objectName: "stepButton"
             visible: !root.inLesson || (root.session.time.showsPausedCluster && !root.tight)
             height: root.buttonHeight
@@ -78,10 +79,7 @@ Card {
             text: root.brief ? "›" : qsTr("Step ›")
             isData: root.brief
             Accessible.name: qsTr("Step")
-            hint: root.session.time.controlsCluster
-                  ? qsTr("Advance the cluster to the next event. With Shift, stop at heartbeats too.")
-                  : qsTr("Go to the next caption (→)")
-            onClicked: root.session.time.controlsCluster ? root.session.time.stepByClick() : root.forwardRequested()
+            command: timeCommands.named("step")
         }
         Item { width: Theme.gap; height: 1 }
         SpeedDial {
@@ -141,16 +139,14 @@ Card {
             width: now.width
             height: now.height
 
-            PushButton {
+            CommandButton {
                 id: now
                 objectName: "goToNow"
                 visible: root.session.player.past
                 small: root.brief
                 letters: Theme.bodySize
                 outlined: true
-                text: qsTr("Go to now")
-                hint: qsTr("Return to the present (L)")
-                onClicked: root.session.player.follow()
+                command: timeCommands.named("now")
             }
         }
         PushButton {
@@ -169,22 +165,19 @@ Card {
         }
         Column {
             anchors.verticalCenter: parent.verticalCenter
-            visible: !root.tight && root.offersPanes
+            visible: !root.tight && root.feedCommand !== null
             spacing: 2 * Theme.u
 
-            PushButton {
+            CommandButton {
                 id: feedButton
                 objectName: "feedButton"
                 width: Math.max(implicitWidth, lanesButton.implicitWidth)
                 height: root.head / 2 - Theme.gapSmall
                 small: true
                 letters: Theme.bodySize
-                checked: root.feedShown
-                text: qsTr("Events")
-                hint: qsTr("What happened (E)")
-                onClicked: root.feedToggled()
+                command: root.feedCommand
             }
-            PushButton {
+            CommandButton {
                 id: lanesButton
                 objectName: "lanesButton"
                 width: feedButton.width
@@ -193,8 +186,7 @@ Card {
                 letters: Theme.bodySize
                 checked: !root.flat
                 text: qsTr("Lanes")
-                hint: qsTr("Show a lane for each node (D)")
-                onClicked: root.lanesToggled()
+                command: root.lanesCommand
             }
         }
     }

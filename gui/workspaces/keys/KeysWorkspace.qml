@@ -37,11 +37,16 @@ FocusScope {
         && !(browser.source.offline && !browser.source.ready && session.offline.state !== OfflineSource.Loading)
     // In a low window, the axes fold away and the diff's lines tighten.
     readonly property bool low: Window.height < 744 * Theme.u
+    readonly property CommandGroup commandGroup: group
     signal openRequested()
     signal targetRequested(target: WriteTarget)
 
     function run(command: string) {
         commands.run(command)
+    }
+    function importFile(path: string) {
+        dialogs.importPath = path
+        commands.run("import")
     }
     function restoreAll() {
         dialogs.restoreAll()
@@ -152,31 +157,51 @@ FocusScope {
         onTargetRequested: target => root.targetRequested(target)
     }
 
-    Shortcut {
-        enabled: root.visible
-        sequence: "Ctrl+F"
-        onActivated: tree.focusSearch()
-    }
-    Shortcut {
-        enabled: root.visible
-        sequence: "Ctrl+G"
-        onActivated: root.showsChanges ? storePane.focusRevision() : tree.focusRevision()
-    }
-    Shortcut {
-        enabled: root.visible
-        sequence: "Backspace"
-        onActivated: root.hasKey || root.missesKey ? browser.history.clear()
-            : root.showsChanges ? changes.prefix = "" : overview.goUp()
-    }
-    Shortcut {
-        enabled: root.visible
-        sequence: "F7"
-        onActivated: diff.goToChange(false)
-    }
-    Shortcut {
-        enabled: root.visible
-        sequence: "Shift+F7"
-        onActivated: diff.goToChange(true)
+    CommandGroup {
+        id: group
+        readonly property string whyNoChange: root.hasKey && diff.lines.changeCount > 0 ? ""
+                                              : qsTr("Compare two different versions first.")
+        title: qsTr("Keys")
+        session: root.session
+        when: root.visible && root.hasStore
+
+        Command {
+            name: "searchKeys"
+            title: qsTr("Search keys")
+            keys: ["Ctrl+F"]
+            needsKeyboard: true
+            onTriggered: tree.focusSearch()
+        }
+        Command {
+            name: "goToRevision"
+            title: qsTr("Go to a revision")
+            keys: ["Ctrl+G"]
+            needsKeyboard: true
+            when: browser.newest > 0
+            onTriggered: root.showsChanges ? storePane.focusRevision() : tree.focusRevision()
+        }
+        Command {
+            name: "goUp"
+            title: qsTr("Close the key, or go up one level")
+            keys: ["Backspace"]
+            when: root.hasKey || root.missesKey || commands.prefixText.length > 0
+            onTriggered: root.hasKey || root.missesKey ? browser.history.clear()
+                : root.showsChanges ? changes.prefix = "" : overview.goUp()
+        }
+        Command {
+            name: "nextChange"
+            title: qsTr("Next change")
+            keys: ["F7"]
+            whyNot: group.whyNoChange
+            onTriggered: diff.goToChange(false)
+        }
+        Command {
+            name: "previousChange"
+            title: qsTr("Previous change")
+            keys: ["Shift+F7"]
+            whyNot: group.whyNoChange
+            onTriggered: diff.goToChange(true)
+        }
     }
 
     KeyToolbar {

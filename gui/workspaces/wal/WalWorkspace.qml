@@ -27,6 +27,7 @@ FocusScope {
     readonly property bool compact: width < 1300 * Theme.u
     readonly property real rowHeight: Math.round(22 * Theme.u)
 
+    readonly property CommandGroup commandGroup: group
     signal openRequested()
 
     function focusNextPane() {
@@ -104,15 +105,24 @@ FocusScope {
         target: root.session.roster
         function onChanged() { defaults.ask() }
     }
-    Shortcut {
-        enabled: root.visible && panes.visible
-        sequence: "Ctrl+F"
-        onActivated: recordPane.focusFilter()
-    }
-    Shortcut {
-        enabled: root.visible && panes.visible
-        sequence: "Ctrl+G"
-        onActivated: recordPane.askForIndex()
+    CommandGroup {
+        id: group
+        title: qsTr("WAL")
+        when: root.visible && panes.visible
+
+        Command {
+            name: "filterRecords"
+            title: qsTr("Filter records")
+            keys: ["Ctrl+F"]
+            needsKeyboard: true
+            onTriggered: recordPane.focusFilter()
+        }
+        Command {
+            name: "goToIndex"
+            title: qsTr("Go to an index…")
+            keys: ["Ctrl+G"]
+            onTriggered: recordPane.askForIndex()
+        }
     }
 
     WalHeader {

@@ -3,7 +3,7 @@
 
 #include "tests/gui/layout/lesson_driver.h"
 
-#include "gui/app/content/second_cluster.h"
+#include "gui/app/content/window_content.h"
 #include "gui/session/models/time/frame_pulse.h"
 #include "gui/teaching/lessons/lesson_player.h"
 
@@ -20,7 +20,7 @@ using gui::LessonPlayer;
 LessonDriver::LessonDriver(QQuickWindow& window)
     : m_window(window),
       m_lessons(*window.property("lessons").value<LessonPlayer*>()),
-      m_session(*window.property("session").value<gui::Session*>()) {
+      m_session(window.property("content").value<gui::WindowContent*>()->visit().session) {
     for (gui::FramePulse* pulse : window.findChildren<gui::FramePulse*>()) pulse->setSession(nullptr);
 }
 

@@ -9,6 +9,7 @@
 #include "tests/observe/synthetic_cluster.h"
 
 #include <QFileInfo>
+#include <QQmlEngine>
 
 namespace raftarium::testing {
 
@@ -18,8 +19,15 @@ Bench::~Bench() { close(); }
 
 void Bench::reset() {
     m_link.reset();
+    m_lastContent = std::move(m_content);
     m_last = std::move(m_session);
     m_cluster = std::make_shared<FakeCluster>();
+}
+
+gui::WindowContent* Bench::newContent() {
+    m_content = std::make_unique<gui::WindowContent>(*m_session, [this] { return m_now; });
+    QQmlEngine::setObjectOwnership(m_content.get(), QQmlEngine::CppOwnership);
+    return m_content.get();
 }
 
 void Bench::close() {

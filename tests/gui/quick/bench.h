@@ -4,8 +4,8 @@
 // What the tests in QML stand on: a session on a model cluster whose handle only takes notes, or on one real node.
 #pragma once
 
-#include "gui/app/content/cluster_link.h"
 #include "gui/app/content/cluster_opener.h"
+#include "gui/app/content/window_content.h"
 #include "gui/session/models/session.h"
 #include "gui/session/models/text/language.h"
 #include "tests/gui/fake_cluster.h"
@@ -29,6 +29,7 @@ public:
     ~Bench() override;
 
     gui::Session* session() { return m_session.get(); }
+    Q_INVOKABLE raftarium::gui::WindowContent* newContent();  // of session()
     gui::ClusterOpener* opener() { return &m_opener; }
 
     // The model cluster, `seconds` after its start, with all that happened until then: it elects in the second second,
@@ -69,6 +70,7 @@ private:
     std::shared_ptr<FakeCluster> m_cluster;
     std::unique_ptr<gui::Session> m_session;
     std::unique_ptr<gui::Session> m_last;  // until nothing on the screen holds it
+    std::unique_ptr<gui::WindowContent> m_content, m_lastContent;
     std::unique_ptr<gui::ClusterLink> m_link;
     std::optional<QTemporaryDir> m_directory;
     gui::ClusterOpener m_opener;

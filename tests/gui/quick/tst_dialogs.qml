@@ -16,7 +16,7 @@ Item {
 
     Component {
         id: windowComponent
-        Main { width: 1280; height: 800; mainSession: bench.session; opener: bench.opener }
+        Main { width: 1280; height: 800; content: bench.newContent(); opener: bench.opener }
     }
 
     TestCase {
@@ -68,9 +68,9 @@ Item {
         }
         function test_themeButton() {
             verify(Theme.dark)
-            choose("Projector theme")
+            choose("Switch to the Projector theme")
             verify(!Theme.dark)
-            choose("Night theme")
+            choose("Switch to the Night theme")
             verify(Theme.dark)
         }
         function choose(entry) {
@@ -86,6 +86,7 @@ Item {
         function test_sheet() {
             mouseClick(Find.first(all(), item => item.hint === "Keyboard shortcuts (?)"))
             tryVerify(() => Find.label(all(), "Kill the selected node") !== null)
+            Find.finishLayout(all())
             isFramed(Find.label(all(), "Kill the selected node"))
         }
         // The label lies inside its popup, in the middle of the window.
@@ -112,7 +113,7 @@ Item {
             const inspector = Find.first(all(), item => item.objectName === "inspector")
             const loader = Find.first(inspector, item => item.sourceComponent && item.sourceComponent === item.parent.panel)
             verify(loader !== null)
-            tryVerify(() => loader.item !== null && loader.status === Loader.Ready, 5000, tab)
+            tryVerify(() => loader.item !== null, 5000, tab)
             return loader.item
         }
         function test_panelsKeepTheirState() {

@@ -6,6 +6,7 @@ import QtQuick
 import QtTest
 import Raftarium.Keys
 import Raftarium.Models
+import Raftarium.Widgets
 import "find.js" as Find
 
 Item {
@@ -22,6 +23,8 @@ Item {
     Component {
         id: workspaceComponent
         KeysWorkspace {
+            id: shown
+            CommandKeys { commands: CommandList { groups: [shown.commandGroup] } }
             anchors.fill: parent
             session: bench.session
         }

@@ -15,7 +15,7 @@ Item {
 
     Component {
         id: windowComponent
-        Main { width: 1280; height: 800; mainSession: bench.session; opener: bench.opener }
+        Main { width: 1280; height: 800; content: bench.newContent(); opener: bench.opener }
     }
 
     TestCase {
@@ -29,6 +29,7 @@ Item {
             bench.model(10.5)
             window = createTemporaryObject(windowComponent, root)
             tryVerify(() => window.contentItem.width > 1000)
+            Find.finishLayout(all())
         }
         function all() {
             return Find.top(window.contentItem)
@@ -68,10 +69,9 @@ Item {
             tryVerify(() => lights().safe && Find.label(all(), sentence) === null)
         }
         function test_damagedDataIsShownInEveryWorkspace() {
-            const header = Find.first(all(), item => item.hasPostMortem !== undefined && item.named !== undefined)
             for (const name of ["keys", "wal"]) {
-                header.workspaceRequested(name)
-                compare(header.workspace, name)
+                window.workspace = name
+                compare(window.workspace, name)
                 tryVerify(() => Find.label(all(), "Data damaged") === null && !lights()?.visible)
                 bench.setStoreDamaged(true)
                 tryVerify(() => Find.label(all(), "Data damaged") !== null)

@@ -16,11 +16,10 @@ Item {
 
     Component {
         id: windowComponent
-        Main { width: 1280; height: 720; mainSession: bench.session; opener: bench.opener }
+        Main { width: 1280; height: 720; content: bench.newContent(); opener: bench.opener }
     }
     SignalSpy { id: made; target: bench.opener; signalName: "makeAsked" }
     SignalSpy { id: connected; target: bench.opener; signalName: "connectRequested" }
-    SignalSpy { id: recording; target: bench.opener; signalName: "recordingAsked" }
 
     TestCase {
         name: "Open"
@@ -37,7 +36,6 @@ Item {
             tryVerify(() => window.active)
             made.clear()
             connected.clear()
-            recording.clear()
         }
         function all() { return Find.top(window.contentItem) }
         function shown(text) { return Find.label(all(), text) !== null }

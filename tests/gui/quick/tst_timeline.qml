@@ -5,6 +5,7 @@ import QtQuick
 import QtTest
 import Raftarium.Models
 import Raftarium.Timeline
+import Raftarium.Widgets
 import "find.js" as Find
 
 Item {
@@ -14,7 +15,13 @@ Item {
 
     Component {
         id: timelineComponent
-        Timeline { width: 1100; height: 240; session: bench.session }
+        Timeline {
+            width: 1100
+            height: 240
+            session: bench.session
+            feedCommand: Command { name: "events"; title: "Events"; group: ({when: true}) }
+            lanesCommand: feedCommand
+        }
     }
 
     TestCase {
@@ -71,7 +78,7 @@ Item {
             bench.session.player.step(-1, false)
             const earlier = bench.session.player.clockText
             verify(earlier < before)
-            timeline.forwardRequested.connect(() => bench.session.player.step(1, false))
+            timeline.commands.forwardRequested.connect(() => bench.session.player.step(1, false))
             mouseClick(Find.button(timeline, "Step ›"))
             compare(bench.session.player.clockText, before)
         }
@@ -190,7 +197,7 @@ Item {
 
         function test_marks() {
             mouseClick(tape, tape.width * 0.3, tape.height * 0.4)
-            timeline.mark()
+            timeline.commands.named("bookmark").trigger("")
             const field = Find.field(timeline, "Bookmark name")
             compare(field.text, "Bookmark 1")
             keyClick("x")

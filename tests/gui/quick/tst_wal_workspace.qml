@@ -5,6 +5,7 @@ import QtQuick
 import QtTest
 import Raftarium.Models
 import Raftarium.Wal
+import Raftarium.Widgets
 import "find.js" as Find
 
 // This test drives the WAL workspace with the keyboard and the mouse while a real node writes its WAL.
@@ -22,6 +23,8 @@ Item {
     Component {
         id: component
         WalWorkspace {
+            id: shown
+            CommandKeys { commands: CommandList { groups: [shown.commandGroup] } }
             anchors.fill: parent
             focus: true
             session: bench.session

@@ -153,6 +153,7 @@ void Actions::start(const control::Action& action, const Done& done) {
             [this, action, done, command, rewinds, clusterClock = cluster->clock(), outcome = std::move(outcome)] {
                 if (done) done(outcome);
                 if (--m_running == 0) emit busyChanged();
+                if (!m_cluster || m_cluster->clock() != clusterClock) return;  // that cluster has been closed
                 if (!outcome && endedByRewind(outcome.error(), clusterClock->rewinds() != rewinds)) return;
                 emit finished(action, outcome);
                 tell(action, command, outcome);

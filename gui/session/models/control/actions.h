@@ -156,6 +156,7 @@ signals:
     void copied(const QString& cluster);
     void pastActionAsked(const QString& command);
     void toast(const QString& text, const QString& command, bool bad);
+    void errorsOutdated();  // the reason for an objection is gone
     // What was done, by whatever part of the window, and what came of it. Not for QML.
     void finished(const raftarium::control::Action& action, const raftarium::gui::Actions::Outcome& outcome);
 

@@ -50,6 +50,12 @@ bool BranchControl::sharesPastWith(int number) const {
     return found != nullptr && found->seed == m_rewind.past().seed;
 }
 
+QList<int> BranchControl::numbers() const {
+    QList<int> all;
+    for (const auto& row : m_rows.rows()) all.append(row.number);
+    return all;
+}
+
 QString BranchControl::titleOf(int number) const {
     const control::Branch* const found = branch(number);
     if (found == nullptr) return {};

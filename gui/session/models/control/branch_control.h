@@ -54,6 +54,7 @@ public:
     bool sharesPastWith(int number) const;            // false for a branch of an earlier session
 
     // Titles are one line of plain text in the user's language. They are empty if there is no such branch.
+    Q_INVOKABLE QList<int> numbers() const;
     Q_INVOKABLE QString titleOf(int number) const;  // "Branch 1: n3 timed out first"
     QString elidedTitleOf(int number, int maxWidthInEm) const;
     QString currentRunTitle(int comparedWith) const;

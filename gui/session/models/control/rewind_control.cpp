@@ -89,6 +89,7 @@ void RewindControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
     m_clusterName = QString::fromStdString(spec.name);
     m_canSave = m_cluster && m_cluster->clock()->isShared() && !control::whyNotSaveSituation(spec);
     m_shownRewinds = m_cluster ? m_cluster->clock()->rewinds() : 0;
+    m_openedNs = m_cluster ? m_cluster->clock()->latest() : 0;
     m_silentNodes.clear();
     enter(State::idle);
     setFailure({});
@@ -137,7 +138,7 @@ void RewindControl::noteEvents(const std::vector<observe::Event>& events) {
         // A membership change that a rewind has resumed has no caller left to show its failure. If there is a caller
         // and its result comes after this event, its toast replaces this one.
         const auto* const taken = std::get_if<observe::ActionTaken>(&event.kind);
-        if (taken != nullptr && m_shownRewinds != 0 && isFailedMemberChange(*taken) &&
+        if (taken != nullptr && m_shownRewinds != 0 && event.atNs > m_openedNs && isFailedMemberChange(*taken) &&
             std::exchange(m_ownFailure, {}) != taken->error)
             m_actions.say(tr("The membership change failed: %1").arg(QString::fromStdString(taken->error)),
                           QString::fromStdString(taken->line), true);
@@ -307,6 +308,7 @@ void RewindControl::save(const QString& file) {
         runInBackground([path](control::Cluster& cluster) { return cluster.saveSituation(path.toStdString()); },
                         [this, path](const base::Status& status) {
                             if (!status) return m_actions.say(say(status.error()), {}, true);
+                            emit saved();
                             m_actions.say(m_cluster->clock()->isInLockstep()
                                               ? tr("The situation was saved.")
                                               : tr("The situation was saved. Its nodes will restart from their disks, "

@@ -81,6 +81,7 @@ signals:
     void stateChanged();
     void failureChanged();
     void undoConfirmationRequested();
+    void saved();
     void aboutToAct();  // the cluster has gone back, and the action that caused this is next
 
 private:
@@ -116,7 +117,8 @@ private:
     bool m_canSave = false;
     control::Past m_past;
     QString m_hint, m_failure;
-    std::string m_ownFailure;  // the error of the app's latest failed action, which has had its own toast
+    std::string m_ownFailure;        // the error of the app's latest failed action, which has had its own toast
+    observe::TimeNs m_openedNs = 0;  // earlier events come from a saved run
     LongWork m_work;
 
     State m_state = State::idle;

@@ -300,6 +300,8 @@ void StageClients::remove(const QString& client) {
 }
 
 void StageClients::clear() {
+    if (m_roles.empty() && m_history->live().clients.empty() && !m_actions.rewindsFirst())
+        return m_actions.say(tr("There are no clients."), {}, false);
     for (const char* name : control::kClientNames) remove(QLatin1String(name));
 }
 

@@ -159,7 +159,7 @@ QString TimeControl::pauseHint() const {
 
 QString TimeControl::waitingText() const {
     if (!m_shown.othersWait) return {};
-    return tr("Another program’s request is waiting for the paused cluster. Programs such as etcdctl may time out.");
+    return tr("A request from the Console or another program is waiting for the paused cluster, and may time out.");
 }
 
 void TimeControl::togglePause() {

@@ -36,9 +36,6 @@ class TimeControl : public QObject {
     Q_PROPERTY(bool autoAvailable READ autoAvailable NOTIFY changed)
     Q_PROPERTY(bool autoSpeed READ autoSpeed NOTIFY changed)
     Q_PROPERTY(QString waitingText READ waitingText NOTIFY changed)
-    // A schedule or a second cluster needs this one to follow real time, so only the view can be paused.
-    Q_PROPERTY(bool viewOnly MEMBER m_viewOnly WRITE setViewOnly NOTIFY changed)
-    Q_PROPERTY(bool freePlay MEMBER m_freePlay WRITE setFreePlay NOTIFY changed)
 
 public:
     TimeControl(Player& player, Actions& actions);
@@ -79,6 +76,7 @@ public:
     void resume();  // runs the cluster if it is paused
 
     void allowAutoSpeed() { m_autoAllowed = true; }
+    // A second cluster needs this one to follow real time, so only the view can be paused.
     void setViewOnly(bool on);
     void setFreePlay(bool on);
 

@@ -7,11 +7,13 @@ pragma ComponentBehavior: Bound
 import QtQuick
 import Raftarium.Exercises
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Card {
     id: root
 
-    required property PuzzlePlayer puzzle
+    required property PuzzleCommands commands
+    readonly property PuzzlePlayer puzzle: commands.puzzle
     readonly property int count: puzzle.played.length
 
     objectName: "playedMoves"
@@ -20,24 +22,21 @@ Card {
         id: buttons
         x: 1.5 * Theme.gap
         anchors.verticalCenter: parent.verticalCenter
-        enabled: root.count > 0
         spacing: Theme.gapSmall
 
-        PushButton {
+        CommandButton {
             objectName: "puzzleUndo"
             primary: root.puzzle.failure.length > 0
-            text: qsTr("Undo")
-            hint: qsTr("Take back the last move (Ctrl+Z)")
-            onClicked: root.puzzle.undo()
+            command: root.commands.named("puzzleUndo")
         }
-        PushButton {
+        CommandButton {
             objectName: "puzzleStartOver"
-            text: qsTr("Start over")
-            onClicked: root.puzzle.undoTo(0)
+            command: root.commands.named("puzzleStartOver")
         }
     }
     ListView {
         id: list
+        cacheBuffer: 0  // see WatchesPanel
         anchors { left: buttons.right; right: score.left; margins: Theme.gapLarge }
         anchors.verticalCenter: parent.verticalCenter
         height: Theme.controlHeight
@@ -76,10 +75,5 @@ Card {
         anchors { right: parent.right; rightMargin: Theme.gapLarge; verticalCenter: parent.verticalCenter }
         text: qsTr("%n move(s)", "", root.count)
               + (root.puzzle.best > 0 ? " · " + qsTr("best known: %1").arg(root.puzzle.best) : "")
-    }
-    Shortcut {
-        enabled: root.count > 0
-        sequence: "Ctrl+Z"
-        onActivated: root.puzzle.undo()
     }
 }

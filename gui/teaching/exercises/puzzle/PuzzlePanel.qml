@@ -7,11 +7,13 @@ pragma ComponentBehavior: Bound
 import QtQuick
 import Raftarium.Exercises
 import Raftarium.Theme
+import Raftarium.Widgets
 
 Card {
     id: root
 
     required property ExerciseRunner runner
+    required property PuzzleCommands commands
     readonly property PuzzlePlayer puzzle: runner.puzzle
     readonly property real halfWidth: (buttons.width - Theme.gap) / 2
     signal lessonRequested(string name)
@@ -104,22 +106,17 @@ Card {
         Row {
             spacing: Theme.gap
 
-            PushButton {
+            CommandButton {
                 objectName: "puzzleHint"
                 width: 0.7 * root.halfWidth
-                enabled: root.puzzle.hasMoreHints && !result.visible
                 letters: Theme.smallSize
-                text: qsTr("Hint")
-                onClicked: root.puzzle.showHint()
+                command: root.commands.named("puzzleHint")
             }
-            PushButton {
+            CommandButton {
                 objectName: "puzzleSolution"
                 width: 1.3 * root.halfWidth
-                enabled: root.puzzle.best > 0
                 letters: Theme.smallSize
-                text: qsTr("Show a solution")
-                hint: qsTr("Start over, and watch the best known moves")
-                onClicked: root.puzzle.showSolution()
+                command: root.commands.named("puzzleSolution")
             }
         }
         PushButton {

@@ -9,7 +9,10 @@
 #include "gui/teaching/exercises/exercise_rows.h"
 #include "gui/teaching/exercises/student/submission_file.h"
 
+#include <QCoreApplication>
+
 #include <algorithm>
+#include <atomic>
 #include <mutex>
 
 namespace raftarium::gui {
@@ -25,6 +28,8 @@ constexpr int kSolutionPauseMs = 1800;                      // for reading the c
 
 // A submission is saved on another thread than the one that plays.
 struct PuzzlePlayer::Table {
+    QString key;  // under which the profile has the moves
+    std::atomic<bool> closed = false;
     std::mutex mutex;
     std::unique_ptr<exercise::Game> game;  // null before it has started, and after it is closed
 };
@@ -53,13 +58,36 @@ void PuzzlePlayer::open(exercise::Exercise exercise) {
     m_exercise = std::move(exercise);
     m_puzzle = m_exercise.puzzle.value_or(exercise::Puzzle());
     m_table = std::make_shared<Table>();
-    run([exercise = m_exercise](Table& table) -> base::Status {
+    // A puzzle whose setup has been edited starts over.
+    m_table->key =
+        name() + u'-' + QString::fromLatin1(QByteArray::fromStdString(m_exercise.fingerprint).left(8).toHex());
+    m_session->invariants()->setExpected(ruleDisabled());
+    // The last move of the previous game may still be unsaved, so this waits for the worker.
+    m_worker.start([this, table = m_table] {
+        QMetaObject::invokeMethod(this, [this, table] {
+            if (table == m_table) startGame();
+        });
+    });
+    emit changed();
+}
+
+void PuzzlePlayer::startGame() {
+    const auto start = [exercise = m_exercise, lines = m_profile.moves(m_table->key)](Table& table) -> base::Status {
         auto game = exercise::Game::start(exercise);
         if (!game) return game.error();
         table.game = std::move(*game);
+        for (const QString& line : lines) {
+            const auto move = exercise::Move::parse(line.toStdString(), exercise.cluster.nodes);
+            if (table.closed || !move || !table.game->play(*move)) break;
+        }
         return {};
-    });
-    emit changed();
+    };
+    run(start, false);
+}
+
+void PuzzlePlayer::awaitCleanup() {
+    m_worker.waitForDone();
+    QCoreApplication::sendPostedEvents(this, QEvent::MetaCall);  // saves the last move
 }
 
 void PuzzlePlayer::close() {
@@ -70,6 +98,7 @@ void PuzzlePlayer::close() {
 
 void PuzzlePlayer::endGame() {
     if (!m_table) return;
+    m_table->closed = true;
     m_worker.start([table = std::exchange(m_table, nullptr)] {
         const std::lock_guard lock(table->mutex);
         table->game.reset();
@@ -90,15 +119,22 @@ void PuzzlePlayer::retranslate() {
 
 // --- The game ------------------------------------------------------------------------------------------------------
 
-void PuzzlePlayer::run(Job job) {
+void PuzzlePlayer::run(Job job, bool savesMoves) {
     ++m_jobs;
-    m_worker.start([this, table = m_table, job = std::move(job)] {
+    m_worker.start([this, table = m_table, job = std::move(job), savesMoves] {
         const std::lock_guard lock(table->mutex);
         const base::Status status = job(*table);
-        QMetaObject::invokeMethod(
-            this, [this, table, status, position = table->game ? table->game->position() : exercise::Position()] {
-                if (table == m_table) finishJob(status, position);
-            });
+        // Watching the solution does not replace the student's own moves.
+        std::optional<QStringList> lines;
+        if (status && savesMoves && !table->game->position().isScripted()) {
+            lines.emplace();
+            for (const exercise::Move& move : table->game->moves()) lines->append(QString::fromStdString(move.line()));
+        }
+        QMetaObject::invokeMethod(this, [this, table, status, lines,
+                                         position = table->game ? table->game->position() : exercise::Position()] {
+            if (lines) m_profile.setMoves(table->key, *lines);
+            if (table == m_table) finishJob(status, position);
+        });
     });
 }
 
@@ -126,6 +162,9 @@ void PuzzlePlayer::finishJob(const base::Status& status, exercise::Position posi
     m_session->player()->follow();
     finishTurn();
     if (!isFirst) return;
+    if (played().size() < m_profile.moves(m_table->key).size())
+        m_session->actions()->say(tr("Only some of your earlier moves could be repeated. The puzzle may have changed."),
+                                  {}, true);
     m_session->roster()->select({});
     emit opened();
 }
@@ -159,8 +198,10 @@ void PuzzlePlayer::showHint() {
 }
 
 void PuzzlePlayer::showSolution() {
-    undoTo(0);
-    if (ready()) m_script = m_puzzle.bestSolution();
+    if (!ready()) return;
+    stopSolution();
+    run([](Table& table) { return table.game->undoTo(0); }, false);
+    m_script = m_puzzle.bestSolution();
 }
 
 void PuzzlePlayer::continueSolution() {

@@ -56,7 +56,7 @@ public:
 
     void open(exercise::Exercise exercise);  // the session must be opening already
     void close();
-    void awaitCleanup() { m_worker.waitForDone(); }  // until the clusters of closed puzzles are deleted
+    void awaitCleanup();  // until the clusters of closed puzzles are deleted
     void retranslate();
 
     Q_INVOKABLE void play(const QString& line);
@@ -65,7 +65,6 @@ public:
     Q_INVOKABLE void showHint();
     Q_INVOKABLE void showSolution();
     Q_INVOKABLE void nameSubmission();  // suggests a file for the student's current name
-    Q_INVOKABLE void leave() { emit leaveRequested(); }
     Q_INVOKABLE QString firstUnsolved() const;
 
     bool active() const { return m_table != nullptr; }
@@ -92,17 +91,17 @@ public:
 
 signals:
     void changed();
-    void opened();     // the prepared state is shown
-    void completed();  // the student has solved a puzzle, and the profile has it
-    void leaveRequested();
+    void opened();                     // the prepared state is shown
+    void completed();                  // the student has solved a puzzle, and the profile has it
     void failed(const QString& text);  // the puzzle could not be prepared
 
 private:
     struct Table;
     using Job = std::function<base::Status(Table&)>;
 
+    void startGame();  // and repeats the saved moves
     void endGame();
-    void run(Job job);
+    void run(Job job, bool savesMoves = true);
     void finishJob(const base::Status& status, exercise::Position position);
     void showTurn(const exercise::PlayedMove& move, std::vector<observe::Event> events);
     void showPresent();

@@ -17,14 +17,6 @@ Item {
         chooser.ask("")
     }
 
-    // Returns false, and asks the student, if points were earned since the last save.
-    function confirmQuit(): bool {
-        if (quitQuestion.confirmed || !runner.active || !runner.unsaved || runner.task.points === 0)
-            return true
-        quitQuestion.open()
-        return false
-    }
-
     onNeedsNameChanged: needsName ? name.open() : name.close()
 
     NameDialog {
@@ -49,21 +41,6 @@ Item {
         }
     }
     Dialog {
-        id: quitQuestion
-
-        property bool confirmed: false
-
-        objectName: "exerciseQuitQuestion"
-        title: qsTr("Quit without saving a submission?")
-        body: qsTr("You have points that no saved submission includes. The attempt will end, and is kept as %1")
-                  .arg(root.runner.task.recording)
-        yes: qsTr("Quit")
-        onAccepted: {
-            confirmed = true
-            Qt.quit()
-        }
-    }
-    Dialog {
         id: kept
 
         property string file
@@ -74,28 +51,9 @@ Item {
         cancelText: qsTr("Close")
         onAccepted: Clip.copy(file)
     }
-    // If something else replaces the exercise, the student has not been asked, and a lesson has no room for a notice.
-    Later {
-        id: replaced
-
-        property bool leftOnPurpose: false
-
-        onDue: if (!leftOnPurpose && !root.runner.active) kept.open()
-    }
     Connections {
         target: root.runner
 
-        function onClusterReady() {
-            replaced.leftOnPurpose = false
-        }
-        function onLeft() {
-            replaced.leftOnPurpose = true
-        }
-        function onAttemptKept(recording: string) {
-            kept.file = recording
-            if (root.runner.task.points > 0)
-                replaced.ask()
-        }
         function onFailed(text: string) {
             reason.text = text
             failure.open()

@@ -38,7 +38,6 @@ base::Result<std::string> sealedRecording(const exercise::Progress& progress, co
 ExerciseRunner::ExerciseRunner(std::unique_ptr<QSettings> store)
     : m_profile(std::move(store)), m_submission([this] { return submissionContent(); }), m_puzzle(m_profile) {
     connect(&m_puzzle, &PuzzlePlayer::completed, this, &ExerciseRunner::completedChanged);
-    connect(&m_puzzle, &PuzzlePlayer::leaveRequested, this, &ExerciseRunner::leave);
     connect(&m_puzzle, &PuzzlePlayer::failed, this, &ExerciseRunner::onAttemptEnded);
     m_pollTimer.setSingleShot(true);
     m_pollTimer.setInterval(kProgressPollMs);
@@ -83,6 +82,7 @@ void ExerciseRunner::open(const QString& nameOrFile) {
 base::Status ExerciseRunner::tryOpen(const QString& nameOrFile) {
     auto found = exercise::findExercise(nameOrFile.toStdString());
     if (!found) return found.error();
+    m_source = nameOrFile;
     if (found->puzzle) {
         startPuzzle(std::move(*found));
     } else if (student().isEmpty()) {
@@ -109,7 +109,7 @@ void ExerciseRunner::setStudent(const QString& name) {
 void ExerciseRunner::cancelName() {
     if (!std::exchange(m_pending, std::nullopt)) return;
     emit changed();
-    if (!m_active) emit left();
+    if (!m_active && !m_puzzle.active()) emit left();
 }
 
 void ExerciseRunner::startOver() {
@@ -117,7 +117,7 @@ void ExerciseRunner::startOver() {
 }
 
 void ExerciseRunner::begin(const base::LocalizedText& title) {
-    emit preparing(localized(title));  // first, so that the window does not show the old cluster being killed
+    emit preparing(localized(title), false);  // first, so that the window does not show the old cluster being killed
     endAttempt();
     m_puzzle.close();
     m_active = true;
@@ -138,7 +138,7 @@ void ExerciseRunner::start(exercise::Exercise exercise) {
 
 // A puzzle needs the student's name only for a submission.
 void ExerciseRunner::startPuzzle(exercise::Exercise exercise) {
-    emit preparing(localized(exercise.title));
+    emit preparing(localized(exercise.title), true);
     endAttempt();
     m_puzzle.open(std::move(exercise));
     emit changed();
@@ -150,6 +150,7 @@ void ExerciseRunner::follow(const std::string& cluster) {
     if (m_active && cluster == m_task.progress().cluster) return;
     const auto progress = exercise::readProgress(cluster);
     m_task.hideHints();
+    m_source = progress ? QString::fromStdString(progress->seal.exercise) : QString();
     begin(progress ? progress->title : base::LocalizedText());
     m_followed = cluster;
     emit changed();

@@ -72,6 +72,7 @@ public:
     bool external() const { return !m_followed.empty(); }
     bool clusterRunning() const { return m_clusterRunning; }
     bool unsaved() const;
+    QString source() const { return m_source; }  // the name or file of the open exercise
     bool needsName() const { return m_pending.has_value(); }
     const QString& student() const { return m_profile.name(); }
     const QStringList& completed() const { return m_profile.completed(); }
@@ -83,7 +84,7 @@ public:
 signals:
     void changed();
     void completedChanged();
-    void preparing(const QString& title);  // the window must let go of its current cluster
+    void preparing(const QString& title, bool isPuzzle);  // the window must let go of its current cluster
     void clusterReady(const QString& cluster);
     void clusterEnded(const QString& recording, qint64 endNs);
     void left();
@@ -110,6 +111,7 @@ private:
     std::optional<exercise::Exercise> m_exercise, m_pending;  // `m_pending` waits for the student's name
     RunningAttempt* m_attempt = nullptr;  // a child; stopped attempts remain children until they end
     std::string m_followed;               // the cluster of an external attempt
+    QString m_source;
     QTimer m_pollTimer;
     bool m_active = false, m_clusterRunning = false;
     int m_savingPoints = 0, m_savedPoints = -1;

@@ -7,7 +7,7 @@ namespace raftarium::gui {
 namespace {
 
 constexpr QLatin1String kStudentKey("exercises/student"), kCompletedKey("exercises/completed"),
-    kUnsavedKey("exercises/unsaved");
+    kUnsavedKey("exercises/unsaved"), kMovesGroup("exercises/moves/");
 
 }  // namespace
 
@@ -27,6 +27,16 @@ void StudentProfile::addCompleted(const QString& exercise) {
     if (m_completed.contains(exercise)) return;
     m_completed.append(exercise);
     if (m_store) m_store->setValue(kCompletedKey, m_completed);
+}
+
+QStringList StudentProfile::moves(const QString& puzzle) const {
+    return m_store ? m_store->value(kMovesGroup + puzzle).toStringList() : QStringList();
+}
+
+void StudentProfile::setMoves(const QString& puzzle, const QStringList& lines) {
+    if (!m_store) return;
+    if (lines.isEmpty()) return m_store->remove(kMovesGroup + puzzle);
+    m_store->setValue(kMovesGroup + puzzle, lines);
 }
 
 void StudentProfile::setUnsavedRecording(const QString& file) {

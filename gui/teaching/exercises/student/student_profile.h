@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// StudentProfile remembers the student's name and finished exercises between runs of the app.
+// StudentProfile remembers the student's name, finished exercises and puzzle moves between runs of the app.
 #pragma once
 
 #include <QSettings>
@@ -19,6 +19,9 @@ public:
     void setName(const QString& name);
     const QStringList& completed() const { return m_completed; }
     void addCompleted(const QString& exercise);
+    QStringList moves(const QString& puzzle) const;
+    void setMoves(const QString& puzzle, const QStringList& lines);
+
     // The recording of an unsaved attempt that was still open when the app quit.
     void setUnsavedRecording(const QString& file);
     QString takeUnsavedRecording();

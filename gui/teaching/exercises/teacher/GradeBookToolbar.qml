@@ -99,7 +99,7 @@ Item {
         id: submissionsChooser
         title: qsTr("Open a folder or zip archive of submissions")
         yes: qsTr("Grade")
-        wanted: [PathKind.Folder, PathKind.Other, PathKind.Recording]
+        wanted: [PathKind.Folder, PathKind.Other, PathKind.Recording, PathKind.Submissions]
         onChosen: path => root.book.grade(path, root.book.exercise)
     }
     PathDialog {

@@ -13,25 +13,33 @@ Card {
     id: root
 
     required property GradeBook book
+    readonly property CommandGroup commands: group
     readonly property gradeRow submission: book.replayed
 
     objectName: "submissionPanel"
     Accessible.role: Accessible.Pane
     Accessible.name: qsTr("Submission")
 
-    PushButton {
+    CommandGroup {
+        id: group
+        title: qsTr("Submission")
+
+        Command {
+            name: "grades"
+            title: qsTr("Return to the table")
+            keys: ["Backspace"]
+            needsKeyboard: true
+            onTriggered: root.book.showTable()
+        }
+    }
+    CommandButton {
         id: back
         x: Theme.gapLarge
         y: Theme.gapLarge
         width: parent.width - 2 * x
         primary: true
         text: qsTr("← Back to Grades")
-        hint: qsTr("Return to the table (Backspace)")
-        onClicked: root.book.showTable()
-    }
-    Shortcut {
-        sequence: "Backspace"
-        onActivated: root.book.showTable()
+        command: group.named("grades")
     }
     PanelScroll {
         anchors.fill: parent

@@ -12,6 +12,7 @@ Item {
     required property HistorySource store
     property bool showsUnplaced: false  // the selected version of the key has no known revision
     property string dataVerdict
+    property alias importPath: writeDialog.importPath
     readonly property string sourceWarning: dataVerdict.length === 0 ? ""
         : qsTr("%1. The keys are read from a node that may have wrong values, so repair the cluster first.")
             .arg(dataVerdict)

@@ -25,6 +25,7 @@ Dialog {
     readonly property bool writing: preview.phase === WritePreview.Writing
     readonly property bool written: preview.phase === WritePreview.Written
     readonly property bool locked: target.isOpenCluster && session.api.readOnly
+    property alias importPath: file.text
     readonly property string obstacle: imports && file.text.trim().length === 0
         ? qsTr("Choose a file from Raftarium’s Export, “etcdctl get --prefix -w json” or “consul kv export”.")
         : !imports && scopeForm.obstacle.length > 0 ? scopeForm.obstacle

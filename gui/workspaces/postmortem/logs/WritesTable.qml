@@ -45,6 +45,7 @@ Item {
     }
     ListView {
         id: list
+        cacheBuffer: 0  // see WatchesPanel
         objectName: "writes"
         y: head.height + 1
         width: root.width

@@ -28,6 +28,7 @@ ReportCard {
 
     ListView {
         id: list
+        cacheBuffer: 0  // see WatchesPanel
         objectName: "terms"
         x: root.inset + (root.compact ? root.titleWidth + 1.5 * Theme.gap : 0)
         y: root.compact ? 5 * Theme.u : root.headingHeight

@@ -1,0 +1,46 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// CommandKeys makes the keys of a CommandList work in one window or modal popup.
+pragma ComponentBehavior: Bound
+import QtQuick
+import Raftarium.Widgets
+
+Item {
+    id: root
+
+    required property CommandList commands
+    readonly property Item focused: Window.activeFocusItem
+    readonly property bool typing: focused instanceof TextInput || focused instanceof TextEdit
+    readonly property bool onControl: typing || (focused?.activeFocusOnTab ?? false)
+    readonly property var keys: Object.keys(commands.byKey)
+    signal aboutToRun(Command command)
+
+    // Shortcuts are never removed, because one that awaits deletion would make its replacement ambiguous.
+    function addShortcuts() {
+        const known = Array.from({length: sequences.count}, (_, index) => sequences.get(index).key)
+        keys.filter(key => !known.includes(key)).forEach(key => sequences.append({key}))
+    }
+
+    onKeysChanged: addShortcuts()
+
+    ListModel { id: sequences }
+    Instantiator {
+        model: sequences
+        delegate: Shortcut {
+            required property string key
+            readonly property Command command: root.commands.forKey(key)
+            readonly property bool edits: !/Ctrl|Alt|F\d|Escape|Pg|Up|Down/.test(key)
+
+            sequence: key
+            enabled: root.enabled && command !== null && !(edits && root.typing) && !(command.yields && root.onControl)
+            autoRepeat: command?.repeats ?? true
+            context: command?.everywhere ? Qt.ApplicationShortcut : Qt.WindowShortcut
+            onActivated: {
+                root.aboutToRun(command)
+                command.trigger(key)
+            }
+            onActivatedAmbiguously: if (command.everywhere) command.trigger(key)
+        }
+    }
+}
