@@ -16,6 +16,7 @@ jobs:
       matrix:
         check:
           - asan
+          - asan-window
           - tsan
           - long
           - lint

@@ -83,7 +83,6 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   test_store_changes.cpp
   test_store_models.cpp
   test_time_scale.cpp
-  test_try_again.cpp
   test_user_watch.cpp
   test_users_view.cpp
   test_value_lines.cpp
@@ -110,6 +109,7 @@ target_compile_definitions(test_gui PRIVATE RAFTARIUM_LUPDATE_COMMAND="${RAFTARI
 add_dependencies(test_gui raftarium raftarium-node raftarium-node-mutant raftariumctl)
 
 add_subdirectory(layout)
+add_subdirectory(modes)
 add_subdirectory(views)
 
 raftarium_test(test_two_screens COMMAND test_gui TestGuidance theClassHasItsWindow
