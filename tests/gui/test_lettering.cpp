@@ -4,6 +4,7 @@
 // Texts that are put together from letters: they look as if painted whole, stand on whole device pixels, and keep to
 // their boxes.
 #include "gui/kit/theme/glyph_sheet.h"
+#include "gui/kit/theme/shape_list.h"
 #include "tests/runner/test_class.h"
 
 #include <QPainter>
@@ -129,6 +130,26 @@ private slots:
         const QSizeF level = reach(QStringLiteral("1200"), {.color = Qt::white}).size();
         QVERIFY(level.width() > 1.3 * level.height());
         QCOMPARE(reach(QStringLiteral("1200"), {.color = Qt::white, .upright = true}).size(), level.transposed());
+    }
+
+    void oneFrameCanOutgrowTheSheet() {
+        GlyphSheet sheet;
+        Placed letters;
+        std::vector<LetteredText> texts(360,
+                                        textOf(QStringLiteral("WM"), {0, 0, 200, 60}, {.color = {}, .pixels = 40}));
+        for (int hue = 0; hue < 360; ++hue) texts[hue].look.color = QColor::fromHsv(hue, 255, 255);
+        sheet.setGrid(3, {});
+        sheet.write(texts, letters);
+        QCOMPARE(letters.size(), 2 * texts.size());
+    }
+
+    void anOutlineDoesNotBulge() {
+        ShapeList shapes;
+        shapes.roundFrame({0, 0, 100, 30}, 15, 4, Qt::white);
+        Mesh mesh;
+        ShapeList::tessellate(shapes.parts()[0], mesh, 0.5);
+        QVERIFY(!mesh.vertices.empty());
+        for (const MeshVertex& vertex : mesh.vertices) QVERIFY(vertex.x > -0.5F && vertex.x < 100.5F);
     }
 
     // Letters of colours that are gone make room; what is asked for now is always there.

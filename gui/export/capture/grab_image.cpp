@@ -24,13 +24,20 @@ void sharpen(QQuickItem& item, int times) {
 
 void grabImage(QQuickItem& item, int times, QObject& receiver, const std::function<void(const QImage&)>& take) {
     times = std::clamp(times, 1, 4);
-    const auto result = item.grabToImage((QSizeF(item.width(), item.height()) * times).toSize());
+    const QSize size = (QSizeF(item.width(), item.height()) * times).toSize();
+    const auto result = item.grabToImage(size);
     if (!result) return take({});
     sharpen(item, times);
-    QObject::connect(result.get(), &QQuickItemGrabResult::ready, &receiver, [result, take, item = QPointer(&item)] {
-        if (item) sharpen(*item, 0);
-        take(result->image());
-    });
+    QObject::connect(result.get(), &QQuickItemGrabResult::ready, &receiver,
+                     [result, take, size, item = QPointer(&item)] {
+                         if (item) sharpen(*item, 0);
+                         // Some versions of Qt multiply the size by the screen's scale.
+                         QImage image = result->image();
+                         if (!image.isNull())
+                             image = image.scaled(size, Qt::IgnoreAspectRatio, Qt::SmoothTransformation);
+                         image.setDevicePixelRatio(1);
+                         take(image);
+                     });
 }
 
 }  // namespace raftarium::gui

@@ -3,8 +3,13 @@
 
 #include "gui/kit/theme/glyph_sheet.h"
 
+#include "gui/kit/theme/text_font.h"
+
+#include <QFontMetricsF>
+#include <QGlyphRun>
 #include <QPainter>
 #include <QPainterPath>
+#include <QTextLayout>
 
 #include <algorithm>
 #include <cmath>
@@ -13,17 +18,9 @@ namespace raftarium::gui {
 
 namespace {
 
-constexpr int kWide = 1024, kHighAtFirst = 128, kHighMost = 2048;  // of the picture
-constexpr int kQuarters = 4;                                       // places of a letter between two device pixels
-constexpr std::uint32_t kWordsFrom = 0x10000, kWordsMost = 4000;
-constexpr std::uint32_t kDots = u'…';
-
-// Each letter stands for itself: no marks that join, no letters that change with their neighbours.
-bool standsAlone(QChar letter) {
-    const ushort code = letter.unicode();
-    return code < 0x300 || (code >= 0x370 && code < 0x590) || (code >= 0x2010 && code < 0x2c00 && code != 0x20dd) ||
-           (code >= 0x3000 && code < 0xa000);
-}
+constexpr int kFirstSheetHeight = 128, kMaxSheetSide = 8192;
+constexpr int kQuarters = 4;  // positions of a glyph between two device pixels
+constexpr qsizetype kMaxSheetFonts = 1 << 13, kSpareLines = 2000;
 
 }  // namespace
 
@@ -36,9 +33,10 @@ void GlyphSheet::setGrid(qreal ratio, QPointF shift) {
 
 void GlyphSheet::clear() {
     m_picture = {};
-    m_letters.clear();
-    m_words.clear();
-    m_wordTexts.clear();
+    m_tiles.clear();
+    m_lines.clear();
+    m_olderLines.clear();
+    m_fonts.clear();
     m_pen = {};
     m_rowHeight = 0;
     m_full = false;
@@ -46,87 +44,65 @@ void GlyphSheet::clear() {
 }
 
 void GlyphSheet::write(const std::vector<LetteredText>& texts, std::vector<Placed>& placed) {
-    for (const bool again : {false, true}) {
+    if (m_lines.size() > kSpareLines + 2 * std::ssize(texts)) m_olderLines = std::exchange(m_lines, {});
+    // A full atlas first drops the glyphs that are no longer shown, and grows only if that is not enough.
+    for (bool wasEmpty = m_tiles.empty();; wasEmpty = true) {
         placed.clear();
         for (const LetteredText& text : texts) write(text, placed);
-        // Letters of colours and sizes that are gone filled the picture.
-        if (!m_full || again) return;
+        if (!m_full || (wasEmpty && m_maxSize.height() >= kMaxSheetSide)) return;
+        if (wasEmpty) m_maxSize *= 2;
         clear();
     }
 }
 
-GlyphSheet::Face& GlyphSheet::faceOf(const Lettering& look, int pixels) {
-    const std::uint32_t key = static_cast<std::uint32_t>(pixels) << 12 | static_cast<std::uint32_t>(look.weight) << 1 |
-                              static_cast<std::uint32_t>(look.fixed);
-    const auto found = m_faces.find(key);
-    if (found != m_faces.end()) return found->second;
-    Lettering sized = look;
-    sized.pixels = pixels;
-    const QFont font = fontOf(sized);
-    Face face{font, QFontMetricsF(font), static_cast<std::uint32_t>(m_faces.size()), {}};
-    face.advances.fill(-1);
-    return m_faces.emplace(key, std::move(face)).first->second;
-}
-
-QString GlyphSheet::textOf(std::uint32_t code) const {
-    return code >= kWordsFrom ? m_wordTexts[code - kWordsFrom] : QString(QChar(static_cast<char16_t>(code)));
-}
-
-qreal GlyphSheet::advanceOf(Face& face, std::uint32_t code) {
-    float& advance =
-        code < face.advances.size() ? face.advances[code] : face.others.try_emplace(code, -1.0F).first->second;
-    if (advance < 0) advance = static_cast<float>(face.metrics.horizontalAdvance(textOf(code)));
-    return static_cast<qreal>(advance);
-}
-
-qreal GlyphSheet::widthOf(Face& face) {
-    qreal width = 0;
-    for (const std::uint32_t code : m_codes) width += advanceOf(face, code);
-    return width;
-}
-
-void GlyphSheet::spell(const QString& text) {
-    m_codes.clear();
-    if (std::all_of(text.begin(), text.end(), standsAlone)) {
-        for (const QChar letter : text) m_codes.push_back(letter.unicode());
-        return;
+GlyphSheet::Line GlyphSheet::shape(const QString& text, const QFont& font) {
+    QTextLayout layout(QString(text).replace(QChar::LineSeparator, u' '), font);
+    QTextOption option;
+    option.setTextDirection(Qt::LeftToRight);  // as in paintText()
+    option.setFlags(QTextOption::IncludeTrailingSpaces);
+    layout.setTextOption(option);
+    layout.setCacheEnabled(true);
+    layout.beginLayout();
+    const QTextLine shaped = layout.createLine();
+    layout.endLayout();
+    const QFontMetricsF metrics(font);
+    Line line{{}, shaped.horizontalAdvance(), metrics.ascent() - metrics.height() / 2};
+    for (const QGlyphRun& run : shaped.glyphRuns()) {
+        if (!m_fonts.contains(run.rawFont())) m_fonts.append(run.rawFont());
+        m_full |= m_fonts.size() > kMaxSheetFonts;
+        const auto number = static_cast<std::uint32_t>(m_fonts.indexOf(run.rawFont()));
+        const QList<quint32> indexes = run.glyphIndexes();
+        const QList<QPointF> positions = run.positions();
+        for (qsizetype i = 0; i < indexes.size(); ++i)
+            line.glyphs.push_back({number, indexes[i], positions[i] - QPointF(0, shaped.ascent())});
     }
-    const auto found = m_words.constFind(text);
-    if (found != m_words.constEnd()) return m_codes.push_back(*found);
-    const std::uint32_t code = kWordsFrom + static_cast<std::uint32_t>(m_wordTexts.size());
-    m_full |= m_wordTexts.size() >= kWordsMost;
-    m_wordTexts.push_back(text);
-    m_words.insert(text, code);
-    m_codes.push_back(code);
+    return line;
 }
 
-// As fitted() does it.
-void GlyphSheet::fit(const LetteredText& text, Face*& face, qreal& width) {
-    const qreal room = text.box.width() + 0.5;
-    if (width <= room) return;
-    if (text.look.shrinks) {
-        const int pixels = static_cast<int>(std::floor(text.look.pixels * room / width));
-        face = &faceOf(text.look, std::max(pixels, kLeastLetters));
-    } else if (m_codes.front() >= kWordsFrom) {
-        spell(face->metrics.elidedText(text.text, Qt::ElideRight, room));
-    } else {
-        const qreal dots = advanceOf(*face, kDots);
-        for (; !m_codes.empty() && width + dots > room; m_codes.pop_back()) width -= advanceOf(*face, m_codes.back());
-        m_codes.push_back(kDots);
-    }
-    width = widthOf(*face);
+const GlyphSheet::Line& GlyphSheet::lineOf(const LetteredText& text) {
+    const auto cached = [&](quint64 style, const auto& create) -> const Line& {
+        const std::pair key(text.text, style);
+        if (const auto found = m_lines.constFind(key); found != m_lines.constEnd()) return *found;
+        return *m_lines.emplace(key, m_olderLines.contains(key) ? m_olderLines.take(key) : create());
+    };
+    const Lettering& look = text.look;
+    const auto style =
+        static_cast<quint64>(std::max(look.pixels, 1) << 12 | look.weight << 2 | look.fixed << 1 | int(look.shrinks));
+    const Line& whole = cached(style, [&] { return shape(text.text, fontFor(text)); });
+    if (whole.width <= text.box.width() + kTextOverhang) return whole;
+    const auto room = static_cast<quint64>(1 + 64 * std::max(0.0, text.box.width()));
+    return cached(room << 32 | style, [&] {
+        const FittedText fit = fitted(text);
+        return shape(fit.text, fit.font);
+    });
 }
 
 void GlyphSheet::write(const LetteredText& text, std::vector<Placed>& placed) {
-    Face* face = &faceOf(text.look, std::max(text.look.pixels, 1));
-    spell(text.text);
-    qreal width = widthOf(*face);
-    fit(text, face, width);
-    const qreal rest = text.box.width() - width;
+    const Line& line = lineOf(text);
+    const qreal rest = text.box.width() - line.width;
     const Qt::AlignmentFlag across = text.look.across;
-    qreal x = text.box.left() + (across == Qt::AlignHCenter ? rest / 2 : across == Qt::AlignRight ? rest : 0);
-    const qreal line = text.box.center().y() - face->metrics.height() / 2 + face->metrics.ascent();
-    const int y = static_cast<int>(std::lround((line + m_shift.y()) * m_ratio));
+    const qreal x = text.box.left() + (across == Qt::AlignHCenter ? rest / 2 : across == Qt::AlignRight ? rest : 0);
+    const qreal y = std::round((text.box.center().y() + line.baseline + m_shift.y()) * m_ratio);
     // A text that is turned around a whole device pixel stands on whole ones.
     const QPointF turn = (text.box.center() + m_shift) * m_ratio;
     const QPointF middle = QPointF(std::round(turn.x()), std::round(turn.y())) / m_ratio - m_shift;
@@ -134,19 +110,16 @@ void GlyphSheet::write(const LetteredText& text, std::vector<Placed>& placed) {
         return text.look.upright ? QPointF(middle.x() + toY - middle.y(), middle.y() - toX + middle.x())
                                  : QPointF(toX, toY);
     };
-    const qreal start = x;
     // All halos first: none may lie over a letter.
     for (const bool isHalo : {true, false}) {
         if (isHalo && text.look.halo.alpha() == 0) continue;
         const QRgb color = (isHalo ? text.look.halo : text.look.color).rgba();
-        x = start;
-        for (const std::uint32_t code : m_codes) {
-            const qreal at = (x + m_shift.x()) * m_ratio, whole = std::floor(at);
-            const Letter& one = letter(*face, code, color, static_cast<int>((at - whole) * kQuarters), isHalo);
-            x += advanceOf(*face, code);
+        for (const Glyph& glyph : line.glyphs) {
+            const qreal at = (x + glyph.position.x() + m_shift.x()) * m_ratio, whole = std::floor(at);
+            const Tile& one = tileOf(glyph, color, static_cast<int>((at - whole) * kQuarters), isHalo);
             if (one.from.isEmpty()) continue;
             const qreal left = (whole + one.offset.x()) / m_ratio - m_shift.x();
-            const qreal top = (y + one.offset.y()) / m_ratio - m_shift.y();
+            const qreal top = (y + std::round(glyph.position.y() * m_ratio) + one.offset.y()) / m_ratio - m_shift.y();
             const qreal right = left + one.from.width() / m_ratio, bottom = top + one.from.height() / m_ratio;
             placed.push_back(
                 {{turned(left, top), turned(right, top), turned(left, bottom), turned(right, bottom)}, one.from});
@@ -155,21 +128,21 @@ void GlyphSheet::write(const LetteredText& text, std::vector<Placed>& placed) {
 }
 
 QPoint GlyphSheet::takePlace(const QSize& size) {
-    if (m_pen.x() + size.width() > kWide) {
+    if (m_pen.x() + size.width() > m_maxSize.width()) {
         m_pen = {0, m_pen.y() + m_rowHeight + 1};
         m_rowHeight = 0;
     }
-    if (size.width() > kWide || m_pen.y() + size.height() > kHighMost) {
+    if (size.width() > m_maxSize.width() || m_pen.y() + size.height() > m_maxSize.height()) {
         m_full = true;
         return {-1, -1};
     }
-    int high = std::max(m_picture.height(), kHighAtFirst);
+    int high = std::max(m_picture.height(), kFirstSheetHeight);
     while (high < m_pen.y() + size.height()) high *= 2;
     if (m_picture.isNull()) {
-        m_picture = QImage(kWide, high, QImage::Format_ARGB32_Premultiplied);
+        m_picture = QImage(m_maxSize.width(), high, QImage::Format_ARGB32_Premultiplied);
         m_picture.fill(Qt::transparent);
     } else if (high > m_picture.height()) {
-        m_picture = m_picture.copy(0, 0, kWide, high);  // what is new is transparent
+        m_picture = m_picture.copy(0, 0, m_maxSize.width(), high);  // what is new is transparent
     }
     const QPoint place = m_pen;
     m_pen.rx() += size.width() + 1;
@@ -177,42 +150,42 @@ QPoint GlyphSheet::takePlace(const QSize& size) {
     return place;
 }
 
-const GlyphSheet::Letter& GlyphSheet::letter(Face& face, std::uint32_t code, QRgb color, int quarter, bool isHalo) {
-    const std::uint64_t key = static_cast<std::uint64_t>(color) << 32 | static_cast<std::uint64_t>(face.number) << 21 |
-                              static_cast<std::uint64_t>(isHalo) << 20 | static_cast<std::uint64_t>(quarter) << 18 |
-                              code;
-    const auto [found, isNew] = m_letters.try_emplace(key);
-    Letter& letter = found->second;
-    if (!isNew) return letter;
-    const QString text = textOf(code);
-    const QRectF ink = face.metrics.boundingRect(text);
-    if (text.trimmed().isEmpty() || ink.isEmpty()) return letter;
+const GlyphSheet::Tile& GlyphSheet::tileOf(const Glyph& glyph, QRgb color, int quarter, bool isHalo) {
+    const std::uint64_t key = static_cast<std::uint64_t>(color) << 32 | glyph.font << 19 |
+                              static_cast<std::uint64_t>(isHalo) << 18 | static_cast<std::uint64_t>(quarter) << 16 |
+                              glyph.index;
+    const auto [found, isNew] = m_tiles.try_emplace(key);
+    Tile& tile = found->second;
+    if (!isNew) return tile;
+    const QRectF ink = m_fonts[glyph.font].boundingRect(glyph.index);
+    if (ink.isEmpty()) return tile;
     // With room for soft edges and for the quarter.
     const int more = 1 + (isHalo ? static_cast<int>(std::ceil(kHaloWidth / 2 * m_ratio)) : 0);
     const QRect pixels =
         QRectF(ink.topLeft() * m_ratio, ink.size() * m_ratio).toAlignedRect().adjusted(-more, -more, more + 1, more);
     const QPoint place = takePlace(pixels.size());
-    if (place.x() < 0) return letter;
-    letter = {QRect(place, pixels.size()), pixels.topLeft()};
-    paint(letter, face, text, color, quarter, isHalo);
-    return letter;
+    if (place.x() < 0) return tile;
+    tile = {QRect(place, pixels.size()), pixels.topLeft()};
+    paint(tile, glyph, color, quarter, isHalo);
+    return tile;
 }
 
-void GlyphSheet::paint(const Letter& letter, const Face& face, const QString& text, QRgb color, int quarter,
-                       bool isHalo) {
+void GlyphSheet::paint(const Tile& tile, const Glyph& glyph, QRgb color, int quarter, bool isHalo) {
     QPainter painter(&m_picture);
     painter.setRenderHints(QPainter::Antialiasing | QPainter::TextAntialiasing);
-    painter.translate(letter.from.topLeft() - letter.offset + QPointF(static_cast<qreal>(quarter) / kQuarters, 0));
+    painter.setClipRect(tile.from);
+    painter.translate(tile.from.topLeft() - tile.offset + QPointF(static_cast<qreal>(quarter) / kQuarters, 0));
     painter.scale(m_ratio, m_ratio);
     if (isHalo) {
-        QPainterPath outline;
-        outline.addText(QPointF(), face.font, text);
-        painter.strokePath(outline,
+        painter.strokePath(m_fonts[glyph.font].pathForGlyph(glyph.index),
                            QPen(QColor::fromRgba(color), kHaloWidth, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     } else {
-        painter.setFont(face.font);
+        QGlyphRun run;
+        run.setRawFont(m_fonts[glyph.font]);
+        run.setGlyphIndexes({glyph.index});
+        run.setPositions({QPointF()});
         painter.setPen(QColor::fromRgba(color));
-        painter.drawText(QPointF(), text);
+        painter.drawGlyphRun({}, run);
     }
     ++m_version;
 }

@@ -3,6 +3,7 @@
 
 #include "gui/kit/theme/lettering.h"
 
+#include "gui/kit/theme/text_font.h"
 #include "gui/kit/theme/theme.h"
 
 #include <QFontMetricsF>
@@ -21,11 +22,9 @@ QFont fontOf(const Lettering& look) {
 }
 
 FittedText fitted(const LetteredText& text) {
-    FittedText out{text.text, fontOf(text.look), {}, {}};
-    // Shaping would draw the x in "0x39" as a multiplication sign.
-    if (out.text.contains(QLatin1String("0x"))) out.font.setStyleStrategy(QFont::PreferNoShaping);
+    FittedText out{text.text, fontFor(text), {}, {}};
     qreal width = QFontMetricsF(out.font).horizontalAdvance(out.text);
-    const qreal room = text.box.width() + 0.5;
+    const qreal room = text.box.width() + kTextOverhang;
     if (width > room && text.look.shrinks) {
         const int pixels = static_cast<int>(std::floor(text.look.pixels * room / width));
         out.font.setPixelSize(std::max(pixels, kLeastLetters));

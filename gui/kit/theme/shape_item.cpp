@@ -44,6 +44,11 @@ void ShapeItem::geometryChange(const QRectF& now, const QRectF& before) {
     redraw();
 }
 
+void ShapeItem::itemChange(ItemChange change, const ItemChangeData& data) {
+    QQuickItem::itemChange(change, data);
+    if (change == ItemDevicePixelRatioHasChanged) update();
+}
+
 // The audience window scales its items, and a drawing that was merely stretched would be jagged.
 qreal ShapeItem::pixelRatio() const {
     return m_pictureTimes > 0 ? m_pictureTimes : window()->effectiveDevicePixelRatio() * sceneScaleOf(*this);

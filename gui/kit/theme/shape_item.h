@@ -27,6 +27,7 @@ protected:
     void updatePolish() override;
     QSGNode* updatePaintNode(QSGNode* old, UpdatePaintNodeData*) override;
     void geometryChange(const QRectF& now, const QRectF& before) override;
+    void itemChange(ItemChange change, const ItemChangeData& data) override;
     // Call instead of update(), which would ask for a second frame if it came while items are polished.
     void redraw() {
         polish();

@@ -56,6 +56,7 @@ void paintText(QPainter& painter, const LetteredText& text) {
         outline.addText(written.start, written.font, written.text);
         painter.strokePath(outline, QPen(text.look.halo, kHaloWidth, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     }
+    painter.setLayoutDirection(Qt::LeftToRight);  // also if the label starts with a Hebrew key
     painter.setFont(written.font);
     painter.setPen(text.look.color);
     painter.drawText(written.start, written.text);

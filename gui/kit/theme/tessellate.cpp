@@ -164,14 +164,15 @@ private:
     static QPointF normalOf(QPointF a, QPointF b) {
         const QPointF d = b - a;
         const qreal length = std::sqrt(QPointF::dotProduct(d, d));
-        return length > 1e-9 ? QPointF(d.y() / length, -d.x() / length) : QPointF();
+        return length > 1e-4 ? QPointF(d.y() / length, -d.x() / length) : QPointF();
     }
     static QPointF corner(QPointF before, QPointF at, QPointF after) {
         const QPointF a = normalOf(before, at);
         const QPointF b = normalOf(at, after);
         const QPointF sum = a + b;
         const qreal square = QPointF::dotProduct(sum, sum);
-        if (square < 0.2) return a.isNull() ? b : a;  // a hairpin: no endless spike
+        if (a.isNull() || b.isNull()) return sum;  // a repeated point, as at the ends of a capsule
+        if (square < 0.2) return a;                // a hairpin: no endless spike
         return sum * (2 / square);
     }
     static QPointF miter(std::span<const QPointF> points, std::size_t i) {
