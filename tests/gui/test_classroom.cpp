@@ -161,7 +161,7 @@ private slots:
         const FirstPlace first = firstPlaceIn(room);
         QVERIFY(room.contains(first.place));
         QCOMPARE(first.filled, filled);
-        QCOMPARE(first.place, filled ? room : QRect(first.place.topLeft(), kWindowSize));
+        QCOMPARE(first.place.size(), kWindowSize.boundedTo(room.size() - QSize(16, 48)));
     }
 
     void pathsAsPeopleTypeThem() {

@@ -18,7 +18,6 @@
 #include <QOpenGLFunctions>
 #include <QQmlComponent>
 #include <QQuickItem>
-#include <QScreen>
 #include <QtQml/qqmlextensionplugin.h>
 
 #include <cstdio>
@@ -104,15 +103,6 @@ bool forcesReducedMotion() {
            QQuickWindow::graphicsApi() == QSGRendererInterface::Software;
 }
 
-FirstPlace firstPlaceIn(const QRect& room) {
-    constexpr QSize kFrame(16, 48);  // that a desktop draws around a window
-    const QSize whole = kWindowSize + kFrame;
-    if (room.width() < whole.width() || room.height() < whole.height()) return {room, true};
-    QRect place(QPoint(), kWindowSize);
-    place.moveCenter(room.center());
-    return {place, false};
-}
-
 std::shared_ptr<QQmlEngine> windowEngine() {
     static std::weak_ptr<QQmlEngine> current;
     if (auto engine = current.lock()) return engine;
@@ -129,20 +119,10 @@ MainWindow::MainWindow(WindowContent& content, ClusterOpener* opener, const QSiz
     if (forcesReducedMotion()) Theme::instance()->setReducedMotion(true);
     QVariantMap properties{{QStringLiteral("content"), QVariant::fromValue(&content)},
                            {QStringLiteral("opener"), QVariant::fromValue(opener)}};
-    const auto set = [&properties](const char* name, int value) {
-        properties.insert(QString::fromLatin1(name), value);
-    };
-    if (size.isValid()) {
-        set("width", size.width());
-        set("height", size.height());
-    } else {
-        const FirstPlace first = firstPlaceIn(QGuiApplication::primaryScreen()->availableGeometry());
-        set("x", first.place.x());
-        set("y", first.place.y());
-        set("width", first.place.width());
-        set("height", first.place.height());
-        if (first.filled) set("visibility", QWindow::Maximized);
-    }
+    Settings& settings = *content.session()->settings();
+    properties.insert(
+        size.isValid() ? QVariantMap{{QStringLiteral("width"), size.width()}, {QStringLiteral("height"), size.height()}}
+                       : WindowPlacement::initialProperties(settings));
     m_engine->setUiLanguage(Language::current());
     m_engine->retranslate();  // singletons may be older than the language
     QQmlComponent component(m_engine.get(), QUrl(QStringLiteral("qrc:/qt/qml/Raftarium/App/Main.qml")));
@@ -151,6 +131,7 @@ MainWindow::MainWindow(WindowContent& content, ClusterOpener* opener, const QSiz
         qWarning().noquote() << component.errorString();
     else if (m_engine->incubationController() == nullptr)  // without one, lists create their hidden rows at once
         m_engine->setIncubationController(m_window->incubationController());
+    if (m_window != nullptr && !size.isValid()) new WindowPlacement(*m_window, settings);
 }
 
 MainWindow::~MainWindow() {

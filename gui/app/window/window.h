@@ -8,6 +8,7 @@
 #include "gui/app/commands/key_places.h"
 #include "gui/app/content/cluster_opener.h"
 #include "gui/app/content/window_content.h"
+#include "gui/session/models/window_placement.h"
 
 #include <QJsonObject>
 #include <QQmlEngine>
@@ -26,21 +27,12 @@ void checkRenderer();
 // True for a window that nobody sees. This is not the user's choice, so it is not saved.
 bool forcesReducedMotion();
 
-inline constexpr QSize kWindowSize(1600, 1000);
-// Where the first window stands on a screen that has this room for windows: in the middle of it, or all over it.
-// `filled`: there it is maximized.
-struct FirstPlace {
-    QRect place;
-    bool filled = false;
-};
-FirstPlace firstPlaceIn(const QRect& room);
-
 // Returns the engine of all main windows. As long as it is held, a new window need not load the QML types again.
 std::shared_ptr<QQmlEngine> windowEngine();
 
 class MainWindow : public QObject {
 public:
-    // Without a valid size it is as large as is good to look at, or fills a smaller screen.
+    // Without a valid size it opens as the user left it.
     MainWindow(WindowContent& content, ClusterOpener* opener, const QSize& size);
     ~MainWindow() override;
     QQuickWindow* window() const { return m_window; }  // null if the QML failed to load; the reason is on stderr

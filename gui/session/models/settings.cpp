@@ -50,6 +50,8 @@ Settings::Settings(std::unique_ptr<QSettings> store, QObject* parent) : QObject(
     m_tabs = m_store->value(QLatin1String("tabs")).toStringList();
     m_typed = m_store->value(QLatin1String("typed")).toStringList();
     m_notes = text("notes").left(kNotesMost);
+    m_windowSize = m_store->value(QLatin1String("windowSize")).toSize();
+    m_windowMaximized = text("windowMaximized") == QLatin1String("true");
     if (languages().contains(text("language"))) m_language = text("language");
     if (const QString name = text("cluster"); control::checkClusterName(name.toStdString()).ok()) m_cluster = name;
 }
@@ -62,6 +64,11 @@ bool Settings::keep(Value& member, const Value& value, const char* key) {
     member = value;
     if (m_store) m_store->setValue(QLatin1String(key), stored(value));
     return true;
+}
+
+void Settings::setWindowState(QSize size, bool maximized) {
+    keep(m_windowSize, size, "windowSize");
+    keep(m_windowMaximized, maximized, "windowMaximized");
 }
 
 void Settings::setLook(Look look) {

@@ -7,6 +7,7 @@
 
 #include <QObject>
 #include <QSettings>
+#include <QSize>
 #include <QString>
 #include <QStringList>
 #include <QtQml/qqmlregistration.h>
@@ -63,6 +64,10 @@ public:
     void setNotes(const QString& notes);              // kNotesMost letters of them are kept
     static constexpr int kNotesMost = 20'000;
 
+    QSize windowSize() const { return m_windowSize; }  // while not maximized; empty if none is stored
+    bool windowMaximized() const { return m_windowMaximized; }
+    void setWindowState(QSize size, bool maximized);
+
     static const QStringList& languages();  // "en", "zh_CN"
     static const QStringList&
     allPanes();  // "controls", "inspector", "feed", "lanes", "inspect", "commands"; and the ring's "terms" or "values"
@@ -89,6 +94,8 @@ private:
     QString m_language;
     QStringList m_panes, m_tabs, m_typed;
     QString m_notes;
+    QSize m_windowSize;
+    bool m_windowMaximized = false;
     QString m_cluster = QStringLiteral("demo");
 };
 
