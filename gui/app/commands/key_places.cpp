@@ -40,6 +40,8 @@ KeyPlaces::KeyPlaces(QObject* parent) : QObject(parent) { QCoreApplication::inst
 
 std::optional<Qt::Key> KeyPlaces::keyAt(quint32 place, int key, Qt::KeyboardModifiers modifiers) {
     if (key >= kSpecialKeys || key == 0) return std::nullopt;
+    // Virtual keyboards, such as those of Wayland, give a letter any code.
+    if (key >= Qt::Key_A && key <= Qt::Key_Z) return std::nullopt;
     for (const KeyRow& row : kKeyRows) {
         if (place < row.first || place >= row.first + row.keys.size()) continue;
         const char printed = row.keys[place - row.first];
