@@ -89,7 +89,8 @@ CommandGroup {
         menus: ["cluster"]
         when: root.session.branches.rows.count > 0
         choices: () => Array.from(root.session.branches.numbers(), number => ({
-            title: root.session.branches.titleOf(number), isData: true, run: () => root.branchMenu.show(number)}))
+            title: root.session.branches.titleOf(number), isData: true,
+            run: () => root.branchMenu.show(number, null)}))
     }
     Command {
         name: "load"

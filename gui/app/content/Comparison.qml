@@ -30,17 +30,10 @@ Card {
         Accessible.role: Accessible.Graphic
         Accessible.name: summary
 
-        MouseArea {
-            property real rest: 0  // the part of a column that a touchpad has scrolled
-
-            anchors.fill: parent
-            acceptedButtons: Qt.NoButton
+        ScrollGesture {
             enabled: scrollBar.visible
-            onWheel: wheel => {
-                rest -= (wheel.angleDelta.x + wheel.angleDelta.y) / 120
-                runs.scrollBy(Math.trunc(rest))
-                rest %= 1
-            }
+            stepsPerNotch: 1
+            onScrolled: steps => runs.scrollBy(steps)
         }
     }
     TextLabel {

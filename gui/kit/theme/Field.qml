@@ -31,7 +31,7 @@ T.TextField {
             anchors.fill: parent
             leftPadding: control.leftPadding
             rightPadding: control.rightPadding
-            visible: control.text.length === 0
+            visible: control.text.length === 0 && control.preeditText.length === 0
             text: control.placeholderText
             quiet: true
             font: control.font

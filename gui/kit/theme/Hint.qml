@@ -20,7 +20,7 @@ Loader {
 
     objectName: "tooltip"
     visible: false  // keeps it out of the parent's layout
-    active: shown
+    active: shown && Window.window !== null
 
     // qmllint disable unqualified
     sourceComponent: T.ToolTip {

@@ -29,6 +29,7 @@ T.Menu {
     onOfferedChanged: updateEntry()
     onParentChanged: updateEntry()
 
+    function openAt(inWindow: point) { popup(parent, parent.mapFromItem(null, inWindow.x, inWindow.y)) }
     // Unlike implicitHeight, this is right before the menu opens.
     function offeredHeight(): real {
         let height = topPadding + bottomPadding

@@ -12,10 +12,10 @@ PopupMenu {
     required property Session session
     property int number: 0
 
-    function show(branch: int) {
+    function show(branch: int, source: Item) {
         number = branch
         heading = session.branches.titleOf(branch)
-        popup()
+        source ? popup(parent, parent.mapFromItem(source, 0, 0)) : popup()
     }
 
     MenuEntry {

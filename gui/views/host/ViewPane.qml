@@ -44,10 +44,9 @@ ViewItem {
     }
 
     SpokenAreas { model: root.nodeAreas }
+    ScrollGesture { onScrolled: steps => root.scrollBy(steps) }
     MouseArea {
         id: pointer
-
-        property real wheelRest: 0  // the part of a column that a touchpad has scrolled
 
         anchors.fill: parent
         hoverEnabled: true
@@ -56,12 +55,7 @@ ViewItem {
         onPositionChanged: mouse => root.hover(mouse.x, mouse.y)
         onExited: root.leave()
         onPressed: if (legendRow.visible) forceActiveFocus()
-        onWheel: wheel => {
-            const delta = wheel.angleDelta
-            wheelRest -= (Math.abs(delta.x) > Math.abs(delta.y) ? delta.x : delta.y) / 40
-            root.scrollBy(Math.trunc(wheelRest))
-            wheelRest %= 1
-        }
+        onPressAndHold: mouse => root.explain(mouse.x, mouse.y)
         Keys.onPressed: event => {
             if (event.modifiers & Qt.ControlModifier && (event.key === Qt.Key_Left || event.key === Qt.Key_Right))
                 root.selectNeighbor(event.key === Qt.Key_Left ? -1 : 1)

@@ -25,6 +25,7 @@ SpaceTimeItem {
         event.accepted = true
     }
 
+    PinchGesture { onZoomed: (factor, x) => root.zoomBy(factor, x) }
     MouseArea {
         id: area
         property real from: 0

@@ -66,7 +66,7 @@ ScrollPane {
 
     Column {
         id: column
-        width: root.width
+        width: root.innerWidth
         spacing: Theme.gap
 
         SectionTitle { visible: root.titled; text: root.trail.heading }

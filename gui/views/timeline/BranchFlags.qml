@@ -40,8 +40,8 @@ Item {
             activeFocusOnTab: visible
             Accessible.role: Accessible.Button
             Accessible.name: label
-            Keys.onSpacePressed: menu.show(branch)
-            Keys.onReturnPressed: menu.show(branch)
+            Keys.onSpacePressed: menu.show(branch, flag)
+            Keys.onReturnPressed: menu.show(branch, flag)
 
             TextLabel {
                 id: name
@@ -50,7 +50,7 @@ Item {
                 isData: true
                 font.pixelSize: Theme.smallSize
             }
-            MouseArea { id: area; anchors.fill: parent; hoverEnabled: true; onClicked: menu.show(flag.branch) }
+            MouseArea { id: area; anchors.fill: parent; hoverEnabled: true; onClicked: menu.show(flag.branch, flag) }
             Hint {
                 text: (shown ? root.session.branches.titleOf(flag.branch) + "\n" : "")
                     + qsTr("This run was set aside when you went back. Click to replay it, compare it or return to it.")

@@ -78,6 +78,7 @@ Item {
             running: area.pressed && !area.mapping && (area.mouseX < strip.width * 0.05 || area.mouseX > strip.width * 0.95)
             onTriggered: strip.scrubTo(Math.max(0, Math.min(area.mouseX, strip.width)))
         }
+        PinchGesture { onZoomed: (factor, x) => strip.zoomBy(factor, x) }
         MouseArea {
             id: area
             property bool mapping: false

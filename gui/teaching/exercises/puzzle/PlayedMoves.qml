@@ -62,6 +62,7 @@ Card {
         }
 
         WheelHandler {
+            acceptedDevices: PointerDevice.Mouse | PointerDevice.TouchPad
             onWheel: event => {
                 const last = list.originX + Math.max(0, list.contentWidth - list.width)
                 const wanted = list.contentX - event.angleDelta.y - event.angleDelta.x

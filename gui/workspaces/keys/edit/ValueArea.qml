@@ -172,7 +172,7 @@ Rectangle {
                 anchors.fill: parent
                 anchors.leftMargin: Theme.gap
                 anchors.topMargin: area.topPadding
-                visible: area.length === 0
+                visible: area.length === 0 && area.preeditText.length === 0
                 text: area.placeholderText
                 verticalAlignment: Text.AlignTop
                 quiet: true
@@ -187,12 +187,7 @@ Rectangle {
                     value.paste(at, at, true)
                 }
             }
-            MouseArea {
-                anchors.fill: parent
-                acceptedButtons: Qt.RightButton
-                cursorShape: Qt.IBeamCursor
-                onClicked: event => menu.popup(area, event.x, event.y)
-            }
+            MenuGesture { onRequested: at => menu.openAt(at) }
         }
     }
     PopupMenu {

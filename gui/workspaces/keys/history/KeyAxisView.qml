@@ -186,6 +186,7 @@ Item {
             }
         }
         MouseArea {
+            preventStealing: true
             anchors.fill: parent
             cursorShape: Qt.SizeHorCursor
             onPositionChanged: event => root.moved(Math.max(1, axis.revisionAt(mapToItem(root, event.x, 0).x)))
@@ -212,5 +213,5 @@ Item {
             onClicked: axis.scroll(-5)
         }
     }
-    WheelHandler { onWheel: event => axis.scroll(event.angleDelta.y > 0 ? 1 : -1) }
+    ScrollGesture { stepsPerNotch: 1; onScrolled: steps => axis.scroll(-steps) }
 }

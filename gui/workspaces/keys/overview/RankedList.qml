@@ -16,7 +16,7 @@ FocusScope {
     readonly property bool ofChanges: tree.order === RankedTree.Changes
 
     signal picked(row: usageRow)
-    signal menuRequested(row: usageRow)
+    signal menuRequested(row: usageRow, at: point)
     signal sortRequested(order: int)  // -1 for key order
 
     function column(title: string, order: int): var {
@@ -72,10 +72,7 @@ FocusScope {
                     root.picked(row)
             }
 
-            TapHandler {
-                acceptedButtons: Qt.RightButton
-                onTapped: if (line.row.size.length > 0) root.menuRequested(line.row)
-            }
+            MenuGesture { onRequested: at => { if (line.row.size.length > 0) root.menuRequested(line.row, at) } }
             SmallText {
                 id: name
                 x: Theme.gapSmall + line.row.depth * 12 * Theme.u

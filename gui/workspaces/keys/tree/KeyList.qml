@@ -33,7 +33,7 @@ FocusScope {
     readonly property real prefixBarHeight: head.y
     signal picked(var key)
     signal branchPicked(var prefix)
-    signal menuRequested(path: var, branch: bool, checked: bool)
+    signal menuRequested(path: var, branch: bool, checked: bool, at: point)
     signal sortRequested(order: int)  // a RankedTree.Order
     signal goTo(real revision)
 
@@ -57,10 +57,11 @@ FocusScope {
         else if (item.kind === KeyTree.Key)
             picked(tree.keyAt(row))
     }
-    function showMenu(row: int) {
+    function showMenu(row: int, at: var) {
         const item = list.itemAtIndex(row) as KeyRow
         if (item && item.kind !== KeyTree.More)
-            menuRequested(tree.keyAt(row), item.branch, item.chosen > 0)
+            menuRequested(tree.keyAt(row), item.branch, item.chosen > 0,
+                          at ?? item.mapToItem(null, item.width / 2, item.height))
     }
     function walk(to: int) {
         if (list.count === 0)
@@ -153,7 +154,7 @@ FocusScope {
         }
         Keys.onReturnPressed: root.pick(currentIndex)
         Keys.onSpacePressed: root.tree.choose(currentIndex)
-        Keys.onMenuPressed: root.showMenu(currentIndex)
+        Keys.onMenuPressed: root.showMenu(currentIndex, null)
 
         delegate: KeyRow {
             width: ListView.view.width
@@ -171,7 +172,7 @@ FocusScope {
                 list.forceActiveFocus(Qt.MouseFocusReason)
                 root.pick(index)
             }
-            onMenuRequested: root.showMenu(index)
+            onMenuRequested: at => root.showMenu(index, at)
             onTicked: root.tree.choose(index)
         }
     }

@@ -43,7 +43,7 @@ Rectangle {
     readonly property bool isData: true
     signal picked()
     signal ticked()
-    signal menuRequested()
+    signal menuRequested(at: point)
 
     // The bytes that are no text, in a second colour.
     function markup(text: string): string {
@@ -62,8 +62,8 @@ Rectangle {
     Accessible.onPressAction: picked()
 
     HoverHandler { id: hover }
-    TapHandler { onTapped: row.picked() }
-    TapHandler { acceptedButtons: Qt.RightButton; onTapped: row.menuRequested() }
+    TapHandler { longPressThreshold: 0.7; onTapped: row.picked() }  // it ends before the menu opens
+    MenuGesture { onRequested: at => row.menuRequested(at) }
 
     TickBox {
         id: box

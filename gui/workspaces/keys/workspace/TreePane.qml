@@ -45,12 +45,12 @@ FocusScope {
         prefixPicked(prefix)
     }
     // A right-click outside the checked rows applies to that row alone.
-    function showMenu(path: var, branch: bool, checked: bool) {
+    function showMenu(path: var, branch: bool, checked: bool, at: point) {
         if (!checked) {
             browser.tree.chooseNone()
             branch || showsChanges ? pickPrefix(path) : browser.history.choose(path)
         }
-        menu.popup()
+        menu.openAt(at)
     }
 
     onSearchScopeChanged: browser.tree.chooseNone()
@@ -168,7 +168,7 @@ FocusScope {
             onPicked: key => root.browser.history.choose(key)
             onGoTo: revision => root.browser.pin(revision)
             onBranchPicked: prefix => root.pickPrefix(prefix)
-            onMenuRequested: (path, branch, checked) => root.showMenu(path, branch, checked)
+            onMenuRequested: (path, branch, checked, at) => root.showMenu(path, branch, checked, at)
             onSortRequested: order => root.order = order
         }
         RankedList {
@@ -187,7 +187,7 @@ FocusScope {
                 order: root.showsChanges ? RankedTree.Changes : Math.max(0, root.order)
             }
             onSortRequested: order => root.order = order
-            onMenuRequested: row => root.showMenu(row.path, row.branch, false)
+            onMenuRequested: (row, at) => root.showMenu(row.path, row.branch, false, at)
             onPicked: row => row.branch || root.showsChanges ? root.pickPrefix(row.path)
                 : root.browser.history.choose(row.path)
         }

@@ -62,11 +62,11 @@ ReportCard {
             hoverEnabled: true
             onClicked: if (chart.moveCursorTo(Qt.point(mouseX, mouseY))) chart.forceActiveFocus()
             onDoubleClicked: if (chart.moveCursorTo(Qt.point(mouseX, mouseY))) chart.openCursor()
-            onWheel: wheel => {
-                const delta = wheel.modifiers & Qt.ShiftModifier ? wheel.angleDelta.y : wheel.angleDelta.x
-                wheel.accepted = delta !== 0
-                chart.scrollBy(-Math.sign(delta))
-            }
+        }
+        ScrollGesture {
+            insidePage: true
+            stepsPerNotch: 1
+            onScrolled: steps => chart.scrollBy(steps)
         }
         Hint {
             place: width => Qt.point(mouse.mouseX - width / 2, mouse.mouseY + 1.5 * Theme.gapLarge)

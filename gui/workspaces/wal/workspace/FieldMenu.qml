@@ -13,9 +13,9 @@ PopupMenu {
     property string condition
     readonly property string shortCondition: condition.length > 44 ? condition.slice(0, 43) + "…" : condition
 
-    function openFor(fieldCondition: string) {
+    function openFor(fieldCondition: string, at: point) {
         condition = fieldCondition
-        popup()
+        openAt(at)
     }
 
     MenuEntry {

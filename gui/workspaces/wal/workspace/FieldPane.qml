@@ -103,7 +103,7 @@ FocusScope {
         onLeftPressed: root.tree.collapse()
         onRightPressed: root.tree.expand()
         onCopyRequested: Clip.copy(root.tree.text(RecordTree.FieldValue))
-        Keys.onMenuPressed: menu.openFor(root.tree.filterCondition())
+        Keys.onMenuPressed: menu.openFor(root.tree.filterCondition(), mapToItem(null, width / 2, 0))
 
         Column {
             id: rows
@@ -124,9 +124,9 @@ FocusScope {
                         if (hovered || root.tree.hovered === row.node)
                             root.tree.hovered = hovered ? row.node : -1
                     }
-                    onMenuRequested: {
+                    onMenuRequested: at => {
                         clicked()
-                        menu.openFor(root.tree.filterCondition())
+                        menu.openFor(root.tree.filterCondition(), at)
                     }
                     onToggled: root.tree.toggle(row.node)
                     onClicked: {

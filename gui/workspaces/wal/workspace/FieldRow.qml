@@ -19,18 +19,14 @@ SelectableRow {
     readonly property alias hovered: hover.hovered
 
     signal toggled()
-    signal menuRequested()
+    signal menuRequested(at: point)
 
     Accessible.role: Accessible.TreeItem
     Accessible.name: row.name
     onDoubleClicked: toggled()
 
     HoverHandler { id: hover }
-    MouseArea {
-        anchors.fill: parent
-        acceptedButtons: Qt.RightButton
-        onClicked: root.menuRequested()
-    }
+    MenuGesture { onRequested: at => root.menuRequested(at) }
     Rectangle {
         anchors.fill: parent
         visible: root.pointed && !root.selected

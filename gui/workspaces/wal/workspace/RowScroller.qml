@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// RowScroller scrolls a RowWindow with the wheel and a scroll bar, and turns the navigation keys into steps.
+// RowScroller scrolls a RowWindow with gestures and a scroll bar, and turns the navigation keys into steps.
 import QtQuick
 import Raftarium.Theme
 import Raftarium.Wal
@@ -12,7 +12,6 @@ Item {
     required property RowWindow rows
     required property real rowHeight
     readonly property int count: rows.count
-    property real wheelRest: 0  // the part of a row that a touchpad has scrolled
 
     signal stepRequested(int rows)
     signal leftPressed()
@@ -55,12 +54,11 @@ Item {
     MouseArea {
         anchors.fill: parent
         onPressed: root.forceActiveFocus()
-        onWheel: wheel => {
-            root.wheelRest -= wheel.angleDelta.y / 40
-            const whole = Math.trunc(root.wheelRest)
-            root.wheelRest -= whole
-            root.rows.first += whole
-        }
+    }
+    ScrollGesture {
+        vertical: true
+        stepSize: root.rowHeight
+        onScrolled: steps => root.rows.first += steps
     }
     ThinScrollBar {
         id: bar
