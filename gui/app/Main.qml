@@ -55,15 +55,16 @@ T.ApplicationWindow {
     readonly property CommandList commands: CommandList {
         groups: [sidebar.puzzleCommands, page.guidedCommands, workspaces.itemGroup, sidebar.submissionCommands,
             modeCommands, page.timeline.commands, viewCommands, workspaces.group, clusterCommands,
-            page.pictures.commands, openHost.group, lists.group, exportCommands, appearanceCommands, guidance.group]
+            page.pictures.commands, page.pictures.ringCommands, openHost.group, lists.group, exportCommands,
+            (presenter.item as PresenterWindow)?.sharedCommands, appearanceCommands, guidance.group]
         stageShown: workspaces.stageShown
         onStageRequested: workspaces.show(WorkspaceNavigator.Stage)
     }
 
     width: 1600
     height: 1000
-    minimumWidth: Math.min(900, Screen.desktopAvailableWidth)
-    minimumHeight: Math.min(600, Screen.desktopAvailableHeight)
+    minimumWidth: Math.min(900, Screen.desktopAvailableWidth, Screen.width)
+    minimumHeight: Math.min(600, Screen.desktopAvailableHeight - 40, Screen.height - 40)  // less the title bar
     visible: true
     title: subject.length > 0 ? qsTr("%1 – Raftarium").arg(subject) : "Raftarium"
     onClosing: event => {
@@ -174,7 +175,7 @@ T.ApplicationWindow {
         onWipeRequested: node => questions.askWipe(node)
         onRemoveRequested: node => questions.askRemove(node)
         onTermClicked: term => guidance.explain(term)
-        onOtherScreenRequested: (presenter.item as PresenterWindow)?.moveToOtherScreen()
+        onOtherScreenRequested: (presenter.item as PresenterWindow)?.moveToNextScreen()
     }
     Workspaces {
         id: workspaces

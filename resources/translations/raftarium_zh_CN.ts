@@ -14046,10 +14046,6 @@
         <translation>%1&#xa0;分钟</translation>
     </message>
     <message>
-        <source>Move the audience window to the other screen</source>
-        <translation>把观众窗口移到另一个屏幕</translation>
-    </message>
-    <message>
         <source>Close the audience window (F5)</source>
         <translation>关闭观众窗口（F5）</translation>
     </message>
@@ -14068,6 +14064,10 @@
     <message>
         <source>Only you can see this.</source>
         <translation>只有你能看到。</translation>
+    </message>
+    <message>
+        <source>Move the audience window to the next screen</source>
+        <translation>把观众窗口移到下一块屏幕</translation>
     </message>
 </context>
 <context>
@@ -14094,6 +14094,30 @@
     <message>
         <source>Close</source>
         <translation>关闭</translation>
+    </message>
+    <message>
+        <source>Window</source>
+        <translation>窗口</translation>
+    </message>
+    <message>
+        <source>Blank the audience screen</source>
+        <translation>让观众屏幕黑屏</translation>
+    </message>
+    <message>
+        <source>The audience screen is blank. Press the period key to show it.</source>
+        <translation>观众屏幕已黑屏。按句点键恢复显示。</translation>
+    </message>
+    <message>
+        <source>The audience screen is shown again.</source>
+        <translation>观众屏幕已恢复显示。</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>继续</translation>
+    </message>
+    <message>
+        <source>Pause</source>
+        <translation>暂停</translation>
     </message>
 </context>
 <context>
@@ -14471,14 +14495,6 @@
         <translation>在此标签页中演示？</translation>
     </message>
     <message>
-        <source>A browser tab has only one window, so the audience view will hide your controls and notes. Move the tab to the projector and make the browser full screen. The arrow keys or a clicker go through a lesson. To return, press Esc or double-click.
-
-To keep using the mouse, cancel and choose View › Hide panels instead.</source>
-        <translation>浏览器标签页只有一个窗口，因此观众窗口会遮住你的控件和备注。请把标签页移到投影仪上，并让浏览器全屏。用方向键或翻页笔推进课程。按 Esc 或双击即可返回。
-
-如果还要使用鼠标，请取消，然后选择“视图 › 隐藏面板”。</translation>
-    </message>
-    <message>
         <source>Present</source>
         <translation>开始演示</translation>
     </message>
@@ -14513,6 +14529,10 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>Leave</source>
         <translation>离开</translation>
+    </message>
+    <message>
+        <source>A browser tab has only one window, so the audience view will hide your controls and notes. Move the tab to the projector and make the browser full screen. The arrow keys or a clicker go through a lesson. To return, press Esc or double-click the caption.</source>
+        <translation>浏览器标签页只有一个窗口，因此观众窗口会遮住你的控件和备注。请把标签页移到投影仪上，并让浏览器全屏。用方向键或翻页笔推进课程。按 Esc 或双击字幕即可返回。</translation>
     </message>
 </context>
 <context>
@@ -15813,6 +15833,53 @@ To keep using the mouse, cancel and choose View › Hide panels instead.</source
     <message>
         <source>%1 is notified, and applies it</source>
         <translation>%1 得到通知后应用它</translation>
+    </message>
+</context>
+<context>
+    <name>RingCommands</name>
+    <message>
+        <source>No other message is in flight.</source>
+        <translation>没有其他正在传输的消息。</translation>
+    </message>
+    <message>
+        <source>No message is in flight.</source>
+        <translation>没有正在传输的消息。</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>集群</translation>
+    </message>
+    <message>
+        <source>Open the selected node’s menu</source>
+        <translation>打开所选节点的菜单</translation>
+    </message>
+    <message>
+        <source>Select a node first.</source>
+        <translation>请先选择一个节点。</translation>
+    </message>
+    <message>
+        <source>Select a message</source>
+        <translation>选择消息</translation>
+    </message>
+    <message>
+        <source>Message</source>
+        <translation>消息</translation>
+    </message>
+    <message>
+        <source>Pause the cluster, and select a message in flight first (N).</source>
+        <translation>请先暂停集群，再选择一条正在传输的消息（N）。</translation>
+    </message>
+    <message>
+        <source>Deliver the selected message</source>
+        <translation>送达所选消息</translation>
+    </message>
+    <message>
+        <source>Drop the selected message</source>
+        <translation>丢弃所选消息</translation>
+    </message>
+    <message>
+        <source>Duplicate the selected message</source>
+        <translation>把所选消息复制一份</translation>
     </message>
 </context>
 <context>

@@ -328,16 +328,17 @@ void TestGuidance::theClassHasItsWindow() {
         say("screens = Application.screens");
         QTRY_COMPARE(shown->visibility(), QWindow::FullScreen);
         QTRY_VERIFY(shown->screen() != window()->screen());
+        QSet<const QScreen*> reached;
+        for (qsizetype turn = 0; turn < QGuiApplication::screens().size(); ++turn) {
+            say("moveToNextScreen()");
+            QTRY_VERIFY(!reached.contains(shown->screen()));
+            reached << shown->screen();
+        }
     }
     auto* stage = findItem<StageItem>(shown->contentItem());
     QVERIFY(stage);
     QCOMPARE(stage->nodeAreas()->rowCount(), 5);
     QVERIFY(!shown->findChild<QObject*>(QStringLiteral("presentedCaption"))->property("text").toString().isEmpty());
-    // A click there does nothing.
-    const QPoint n1 = stage->mapToScene(stage->centreOf(QStringLiteral("n1"))).toPoint();
-    QTest::mouseClick(shown, Qt::LeftButton, {}, n1);
-    for (const QObject* popup : shown->findChildren<QObject*>())
-        QVERIFY(!popup->inherits("QQuickMenu") || !popup->property("visible").toBool());
     // It follows the first window.
     window()->setProperty("picture", 1);
     QTRY_VERIFY_WITH_TIMEOUT(!stage->isVisible(), kWithinMs);

@@ -34,8 +34,7 @@ CaptionFrame {
         // A sentence that is too long for its lines gets smaller rather than losing its end.
         fontSizeMode: Text.Fit
         minimumPixelSize: Theme.bodySize
-        Accessible.role: Accessible.StaticText
-        Accessible.name: text.text
+        Accessible.onNameChanged: ScreenReader.announce(this, Accessible.name)
     }
     Notice {
         id: notice

@@ -51,7 +51,7 @@ Card {
         Row {
             anchors.right: parent.right
             spacing: Theme.gapSmall
-            PushButton { visible: root.otherScreen; text: qsTr("Other screen"); hint: qsTr("Move the audience window to the other screen"); onClicked: root.moved() }
+            PushButton { visible: root.otherScreen; text: qsTr("Other screen"); hint: qsTr("Move the audience window to the next screen"); onClicked: root.moved() }
             PushButton { text: qsTr("End"); hint: qsTr("Close the audience window (F5)"); onClicked: root.commands.named("present").trigger("") }
         }
     }
@@ -136,7 +136,7 @@ Card {
                     color: Theme.color.sunken
                     border.width: notes.activeFocus ? 2 : 1
                     border.color: notes.activeFocus ? Theme.color.accent : Theme.color.strongLine
-                    TextLabel { x: notes.padding; y: notes.padding; visible: notes.length === 0; text: notes.placeholderText; quiet: true }
+                    TextLabel { x: notes.padding; y: notes.padding; visible: notes.length === 0 && !notes.preeditText; text: notes.placeholderText; quiet: true }
                 }
             }
         }

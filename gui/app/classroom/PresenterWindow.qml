@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What the class sees: the picture, caption and timeline of the first window, without anything to press. On a second
-// screen it is there from the start, and fills it; on one screen it is a window that can be moved.
+// The audience window shows the main window's stage, caption and timeline, and fills a second screen if there is one.
+// Its buttons appear when it is touched or clicked, and disappear when it gets a key.
 import QtQuick
 import QtQuick.Window
 import Raftarium.App
@@ -30,6 +30,22 @@ ZoomedWindow {
     property real magnification: 1
     readonly property bool preparing: lessons?.preparing ?? false
     readonly property bool full: visibility === Window.FullScreen
+    property bool touched: false
+    readonly property CommandGroup sharedCommands: CommandGroup {
+        title: qsTr("Window")
+        session: window.session
+
+        Command {
+            id: blank
+            name: "blank"
+            title: qsTr("Blank the audience screen")
+            keys: ["."]
+            repeats: false
+            onTriggered: checked = !checked
+            onCheckedChanged: group.say(checked ? qsTr("The audience screen is blank. Press the period key to show it.")
+                                                : qsTr("The audience screen is shown again."))
+        }
+    }
     signal left()
 
     // A projector may be unplugged, and come back. Without it the first window needs the screen that is left.
@@ -37,43 +53,38 @@ ZoomedWindow {
     onScreensChanged: changed.ask()
     Later {
         id: changed
-        onDue: {
-            if (window.otherScreen() !== undefined) {
-                window.moveToOtherScreen()
-            } else if (window.full) {
-                window.visibility = Window.Windowed
-                window.lower()
-                window.mirrored.Window.window.requestActivate()
-            }
-        }
+        onDue: if (window.otherScreen() || window.full) window.moveTo(window.otherScreen() ?? window.screens[0])
     }
     function magnify(factor: real) { magnification = Math.max(1, Math.min(magnification * factor, 1.3)) }
     function toggleFull() { visibility = full ? Window.Windowed : Window.FullScreen }
-    // The screen that the first window is not on; undefined: there is only one.
-    function otherScreen(): var {
-        const x = mirrored.Screen.virtualX, y = mirrored.Screen.virtualY
-        return Array.from(screens).find(one => one.virtualX !== x || one.virtualY !== y)
+    function isSame(a: var, b: var): bool { return a.virtualX === b.virtualX && a.virtualY === b.virtualY }
+    function otherScreen(): var { return Array.from(screens).find(one => !isSame(one, mirrored.Screen)) }
+    function moveToNextScreen() {
+        moveTo(screens[(Array.from(screens).findIndex(one => isSame(one, sheet.Screen)) + 1) % screens.length])
     }
-    function moveToOtherScreen() {
-        const there = otherScreen()
-        if (there === undefined)
+    // On the main window's screen, it stays behind that window.
+    function moveTo(there: var) {
+        if (!there)
             return
         visibility = Window.Windowed
         window.screen = there
-        x = there.virtualX
-        y = there.virtualY
-        visibility = Window.FullScreen
+        setGeometry(there.virtualX + 8, there.virtualY + 40, Math.min(1280, there.width - 16),
+                    Math.min(720, there.height - 48))
+        if (!isSame(there, mirrored.Screen))
+            return toggleFull()
+        lower()
+        mirrored.Window.window.requestActivate()
     }
 
-    width: 1280
-    height: 720
+    width: Math.min(1280, mirrored.Window.width)
+    height: Math.min(720, mirrored.Window.height)
     minimumWidth: 480
     minimumHeight: 300
     title: qsTr("%1 – audience view").arg(subject)
     color: Theme.color.window
     Component.onCompleted: {
         visible = true
-        moveToOtherScreen()
+        moveTo(otherScreen())
     }
     onClosing: left()
 
@@ -95,11 +106,19 @@ ZoomedWindow {
             visible: !window.preparing && !question.alone && !window.comparing
             width: beside.active ? (sheet.stageWidth - Theme.gap) / 2 : sheet.stageWidth
             session: window.session
-            current: window.mirrored.current
             messageFocus: window.mirrored.messageFocus
             looks: window.mirrored.looks
             teaching: window.mirrored.teaching
-            bare: true
+            bare: !window.touched
+            second: beside.active || broken.active
+            offersActions: window.mirrored.offersActions
+            freePlay: window.mirrored.freePlay
+            moves: window.mirrored.moves
+            onWipeAsked: node => window.mirrored.wipeAsked(node)
+            onRemoveAsked: node => window.mirrored.removeAsked(node)
+            onCurrentChanged: window.mirrored.current = current
+
+            Binding on current { value: window.mirrored.current; restoreMode: Binding.RestoreNone }
         }
         Card {
             anchors.fill: picture
@@ -112,6 +131,12 @@ ZoomedWindow {
                 session: window.session
                 second: window.second
                 firstIndex: window.comparedIndex
+            }
+            PushButton {
+                anchors { right: parent.right; bottom: parent.bottom; margins: Theme.gap }
+                visible: window.touched
+                text: qsTr("Close")
+                onClicked: window.second.close()
             }
         }
         StageLabel {
@@ -166,7 +191,7 @@ ZoomedWindow {
             anchors.right: parent.right
             anchors.rightMargin: Theme.gapLarge
             anchors.top: picture.top
-            anchors.bottom: joinCard.visible || alone ? time.bottom : picture.bottom  // votes need the room
+            anchors.bottom: (alone ? !window.touched : joinCard.visible) ? time.bottom : picture.bottom  // votes need the room
             lessons: window.lessons
             session: window.session
             fullWidth: sheet.width - 2 * Theme.gapLarge
@@ -226,7 +251,7 @@ ZoomedWindow {
         }
         Card {
             id: time
-            visible: !window.preparing && !question.alone
+            visible: !window.preparing && (!question.alone || window.touched)
             anchors { left: parent.left; right: parent.right; bottom: parent.bottom; margins: Theme.gapLarge }
             anchors.rightMargin: Theme.gapLarge + (joinCard.visible ? question.takenWidth : 0)
             height: 31 * Theme.u + 1.7 * Theme.smallSize + 3 * Theme.gap
@@ -240,8 +265,28 @@ ZoomedWindow {
                 fixed: true
                 font.pixelSize: Theme.titleSize
             }
+            Row {
+                id: steps
+                anchors { right: parent.right; rightMargin: width > 0 ? Theme.gap : 0; verticalCenter: parent.verticalCenter }
+                width: window.touched ? implicitWidth : 0
+                spacing: Theme.gap
+
+                Repeater {
+                    model: !window.touched ? [] : window.content.inLesson ? ["lessonBack", "pause", "lessonNext"]
+                         : window.content.breakRaft ? ["scheduleBack", "scheduleNext"]
+                         : window.content.inPuzzle ? ["puzzleUndo"] : ["back", "pause", "step"]
+                    CommandButton {
+                        required property string modelData
+                        // qmllint disable unqualified
+                        command: window.commands.named(modelData)
+                        text: modelData !== "pause" ? command?.title ?? ""
+                            : window.session.time.paused ? qsTr("Run") : qsTr("Pause")
+                        // qmllint enable unqualified
+                    }
+                }
+            }
             Tape {
-                anchors { left: clock.right; right: parent.right; top: parent.top; bottom: parent.bottom; margins: Theme.gap; rightMargin: Theme.gapLarge }
+                anchors { left: clock.right; right: steps.left; top: parent.top; bottom: parent.bottom; margins: Theme.gap; rightMargin: Theme.gapLarge }
                 session: window.session
                 thin: true
             }
@@ -260,13 +305,27 @@ ZoomedWindow {
             live: joinCard.live
         }
         Caption { id: news; session: window.session }
-        // Nothing here can be pressed: what is done is done in the first window.
+        Notice {
+            anchors { right: picture.right; top: picture.top; margins: Theme.gap }
+            width: 400 * Theme.u
+            height: 5 * Theme.bodySize
+            visible: shown && window.touched
+            session: window.session
+            showsCommands: false
+        }
+        MouseArea {
+            anchors.fill: caption
+            onDoubleClicked: Platform.inBrowser ? window.close() : window.otherScreen() || window.toggleFull()
+        }
         MouseArea {
             anchors.fill: parent
-            hoverEnabled: true
-            acceptedButtons: Qt.AllButtons
-            onWheel: wheel => wheel.accepted = true
-            onDoubleClicked: Platform.inBrowser ? window.close() : window.toggleFull()
+            onPressed: mouse => {
+                mouse.accepted = blank.checked
+                window.touched = window.touched || !blank.checked
+                blank.checked = false
+            }
+
+            Rectangle { anchors.fill: parent; visible: blank.checked; color: "black" }
         }
     }
     CommandGroup {
@@ -291,6 +350,7 @@ ZoomedWindow {
     CommandKeys {
         commands: CommandList { groups: [own, ...window.commands.groups] }
         onAboutToRun: command => {
+            window.touched = false
             if (!command.needsKeyboard)
                 return
             if (command.group.needsStage)

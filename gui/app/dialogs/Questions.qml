@@ -79,8 +79,7 @@ Item {
         title: qsTr("Present in this tab?")
         body: qsTr("A browser tab has only one window, so the audience view will hide your controls and notes. Move "
                    + "the tab to the projector and make the browser full screen. The arrow keys or a clicker go "
-                   + "through a lesson. To return, press Esc or double-click.\n\n"
-                   + "To keep using the mouse, cancel and choose View › Hide panels instead.")
+                   + "through a lesson. To return, press Esc or double-click the caption.")
         yes: qsTr("Present")
         onAccepted: root.presentationConfirmed()
     }

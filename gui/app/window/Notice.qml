@@ -24,6 +24,7 @@ Rectangle {
     border.width: 1
     border.color: bad ? Theme.color.danger : Theme.color.strongLine
     Accessible.role: Accessible.AlertMessage
+    Accessible.onNameChanged: ScreenReader.announce(this, Accessible.name)
     Accessible.name: text.length > 0 ? text : qsTr("Done")
     Accessible.description: command
 

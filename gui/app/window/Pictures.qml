@@ -34,6 +34,7 @@ Item {
     property MoveSource moves: null  // only in a puzzle
     readonly property bool hasBar: offersActions && (session.controllable || moves !== null)
     readonly property alias commands: stageCommands
+    readonly property alias ringCommands: ring.commands
     readonly property real barRoom: hasBar ? bar.height + Theme.gap : 0
     property bool freePlay: false  // neither a lesson nor an exercise is open
     property bool hasActed: false  // on this cluster

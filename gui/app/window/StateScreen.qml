@@ -50,6 +50,7 @@ Rectangle {
             width: parent.width
             horizontalAlignment: Text.AlignHCenter
             text: root.session.phaseText
+            Accessible.onNameChanged: ScreenReader.announce(this, Accessible.name)
             quiet: true
             wrapMode: Text.WordWrap
             elide: Text.ElideNone

@@ -67,6 +67,9 @@ T.Popup {
     contentItem: Column {
         id: column
         spacing: Theme.gapLarge
+        Accessible.role: Accessible.Dialog
+        Accessible.name: root.title
+        Accessible.description: root.body
         LazyLoader {
             width: parent.width
             needed: root.visible

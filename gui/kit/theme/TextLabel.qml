@@ -19,6 +19,9 @@ Text {
     elide: Text.ElideRight
     textFormat: Text.PlainText
     verticalAlignment: Text.AlignVCenter
+    Accessible.role: Accessible.StaticText
+    Accessible.name: textFormat === Text.PlainText ? text : text.replace(/<[^>]*>/g, "")
+    Accessible.ignored: text.length === 0
     readonly property bool padded: HanLine.chinese && !HanLine.has(text)
     topPadding: padded ? HanLine.above * font.pixelSize : 0
     bottomPadding: padded ? HanLine.below * font.pixelSize : 0

@@ -25,6 +25,7 @@ Rectangle {
     border.width: 1
     border.color: ink
     Accessible.role: Accessible.AlertMessage
+    Accessible.onNameChanged: ScreenReader.announce(this, Accessible.name)
     Accessible.name: text
     Accessible.description: server
 

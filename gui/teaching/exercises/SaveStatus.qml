@@ -17,5 +17,6 @@ WrappedLabel {
     font.pixelSize: Theme.smallSize
     maximumLineCount: 6
     Accessible.role: Accessible.AlertMessage
+    Accessible.onNameChanged: ScreenReader.announce(this, Accessible.name)
     Accessible.name: text
 }

@@ -106,6 +106,7 @@ T.Popup {
             highlightMoveDuration: 0
             Accessible.role: Accessible.List
             Accessible.name: qsTr("Commands")
+            onCurrentItemChanged: ScreenReader.pointAt(currentItem)
             delegate: Rectangle {
                 id: row
                 required property int index

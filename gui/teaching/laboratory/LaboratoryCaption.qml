@@ -26,5 +26,6 @@ CaptionFrame {
         minimumPixelSize: Theme.bodySize
         Accessible.role: Accessible.StaticText
         Accessible.name: text
+        Accessible.onNameChanged: ScreenReader.announce(this, Accessible.name)
     }
 }

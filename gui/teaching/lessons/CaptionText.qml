@@ -71,6 +71,7 @@ Text {
     onLinkActivated: link => root.termClicked(decodeURIComponent(link))
     Accessible.role: Accessible.StaticText
     Accessible.name: (plainText + " " + prompt).trim()
+    Accessible.onNameChanged: if (!forAudience) ScreenReader.announce(this, Accessible.name)
 
     HoverHandler { cursorShape: root.hoveredLink.length > 0 ? Qt.PointingHandCursor : Qt.ArrowCursor }
     Text {

@@ -53,6 +53,8 @@ SmoothRectangle {
     Accessible.name: choice.letter + ": " + choice.text
     Accessible.description: verdictText
     Accessible.checked: choice.chosen
+    Accessible.onCheckedChanged: if (choice.chosen) ScreenReader.announce(this, Accessible.name)
+    Accessible.onPressAction: if (selectable) picked()
     Keys.onSpacePressed: picked()
     Keys.onReturnPressed: picked()
 

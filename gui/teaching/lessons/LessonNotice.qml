@@ -16,6 +16,7 @@ Item {
 
     implicitHeight: words.implicitHeight
     Accessible.role: Accessible.AlertMessage
+    Accessible.onNameChanged: ScreenReader.announce(this, Accessible.name)
     Accessible.name: words.text.length > 0 ? words.text : line.command
     Accessible.ignored: !shown
 

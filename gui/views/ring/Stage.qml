@@ -25,6 +25,7 @@ SmoothRectangle {
     property bool showsLegend: true
     property bool showsHint: false  // says what can be clicked, in place of the legend
     property alias messageFocus: stage.messageFocus  // which messages are shown
+    readonly property RingCommands commands: RingCommands { scene: stage; menus: menus }
     signal wipeAsked(string node)
     signal removeAsked(string node)
 

@@ -85,8 +85,11 @@ public:
     Q_INVOKABLE bool pick(qreal x, qreal y);       // see Selection::Picker
     Q_INVOKABLE void select(qreal x, qreal y);     // the message or entry there; nothing there: nothing is selected
     Q_INVOKABLE void resolve(const QString& how);  // delivers, drops or duplicates the selected message
-    Q_INVOKABLE void stroke(qreal x, qreal y);     // one more point of the wall being drawn
-    Q_INVOKABLE QVariantList endStroke();          // groups of names; empty if it separates nothing
+    // Returns {title, key, checked} for each message on a link, including held ones for which the link has no room.
+    Q_INVOKABLE QVariantList messages();
+    Q_INVOKABLE void selectMessage(const QVariant& key);
+    Q_INVOKABLE void stroke(qreal x, qreal y);  // one more point of the wall being drawn
+    Q_INVOKABLE QVariantList endStroke();       // groups of names; empty if it separates nothing
     Q_INVOKABLE QPointF centreOf(const QString& name);
     // Returns the top left corner for a menu of this size: near the node, and over no node if that is possible.
     Q_INVOKABLE QPointF menuPosition(const QString& name, QSizeF menu);

@@ -10,10 +10,12 @@
 #include "gui/session/models/text/role_text.h"
 #include "gui/views/ring/draw_client_rows.h"
 #include "gui/views/ring/layout_plan.h"
+#include "gui/views/ring/message_text.h"
 #include "gui/views/ring/partition_shape.h"
 #include "gui/views/ring/ring_held_messages.h"
 #include "gui/views/ring/ring_hit_areas.h"
 #include "gui/views/ring/ring_labels.h"
+#include "gui/views/ring/shown_flight.h"
 #include "gui/views/ring/stage_item.h"
 
 #include <QLineF>
@@ -133,6 +135,32 @@ void StageItem::select(qreal x, qreal y) {
         session()->selection()->select(subject);
     else
         session()->selection()->clear();
+}
+
+QVariantList StageItem::messages() {
+    if (m_frameRequested) frame();
+    if (!hasFrame()) return {};
+    const StageFrame& current = m_scene.frame();
+    QVariantList list;
+    for (const observe::Flight& flight : session()->history().flights(current.now, current.now)) {
+        const observe::Message& message = flight.message;
+        if (flight.end == observe::FlightEnd::received && flight.endNs <= current.now) continue;
+        if (!flight.held && !shownFlight(current, flight)) continue;
+        const QString title =
+            QStringLiteral("%1 %2 → %3 %4")
+                .arg(messageTitle(message.kind), session()->roster()->nameOf(message.from),
+                     session()->roster()->nameOf(message.to), carriedEntriesText(*current.state, message));
+        list.append(QVariantMap{
+            {QStringLiteral("title"), title.trimmed()},
+            {QStringLiteral("key"), QVariant::fromValue(message.key)},
+            {QStringLiteral("checked"), session()->selection()->subject() == observe::Subject(message.key)}});
+    }
+    return list;
+}
+
+void StageItem::selectMessage(const QVariant& key) {
+    const observe::Subject message = key.value<observe::MessageKey>();
+    if (!session()->selection()->pick(0, message)) session()->selection()->select(message);
 }
 
 void StageItem::resolve(const QString& how) {

@@ -42,6 +42,7 @@ WanderChecks::WanderChecks(ModeUser& user) : m_user(user) {
                     checkNotice(text);
                 });
         connect(session->actions(), &gui::Actions::requested, this, count);
+        connect(session->selection(), &gui::Selection::changed, this, count);
         connect(session->why(), &gui::Explanation::changed, this, count);
         connect(session->chaos(), &gui::ChaosControl::changed, this,
                 [this, session] { m_usedChaos = m_usedChaos || session->chaos()->running(); });

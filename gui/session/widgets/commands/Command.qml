@@ -38,7 +38,8 @@ QtObject {
             group.say(whyNot)
     }
     function keyLabel(key: string): string {
-        const labels = {Left: "←", Right: "→", Up: "↑", Down: "↓", PgDown: "PgDn", Escape: "Esc", Space: qsTr("Space")}
+        const labels = {Left: "←", Right: "→", Up: "↑", Down: "↓", PgDown: "PgDn", Escape: "Esc", Return: "Enter",
+                        Space: qsTr("Space")}
         return key.replace(/\w+$/, last => labels[last] ?? last)
     }
 }
