@@ -109,6 +109,7 @@ target_compile_definitions(test_gui PRIVATE RAFTARIUM_LUPDATE_COMMAND="${RAFTARI
 add_dependencies(test_gui raftarium raftarium-node raftarium-node-mutant raftariumctl)
 
 add_subdirectory(layout)
+add_subdirectory(desktop)
 add_subdirectory(modes)
 add_subdirectory(views)
 

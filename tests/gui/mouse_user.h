@@ -23,6 +23,8 @@ namespace raftarium::test {
 
 class MouseUser {
 public:
+    bool paints = false;  // otherwise the window is only laid out
+
     // Without arguments, the app starts on its welcome screen.
     bool start(const QStringList& arguments = {}) {
         for (const char* name : {"XDG_DATA_HOME", "XDG_CONFIG_HOME", "XDG_CACHE_HOME", "XDG_RUNTIME_DIR"})
@@ -34,7 +36,7 @@ public:
         quit();
         m_app = std::make_unique<gui::Application>(*options, m_language);
         if (window() == nullptr) return false;
-        useCheapFrames(*window());
+        if (!paints) useCheapFrames(*window());
         return m_app->open().ok() && QTest::qWaitForWindowExposed(window());
     }
     ~MouseUser() { quit(); }
