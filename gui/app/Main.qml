@@ -278,6 +278,7 @@ T.ApplicationWindow {
             lessons: window.lessons
             laboratory: window.laboratory
             onLeft: window.presenting = false
+            onTermClicked: term => guidance.explain(term)
         }
         // qmllint enable unqualified
     }

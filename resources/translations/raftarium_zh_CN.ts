@@ -14108,16 +14108,20 @@
         <translation>观众屏幕已黑屏。按句点键恢复显示。</translation>
     </message>
     <message>
-        <source>The audience screen is shown again.</source>
-        <translation>观众屏幕已恢复显示。</translation>
-    </message>
-    <message>
         <source>Run</source>
         <translation>继续</translation>
     </message>
     <message>
         <source>Pause</source>
         <translation>暂停</translation>
+    </message>
+    <message>
+        <source>The audience window is now behind this window.</source>
+        <translation>观众窗口现在位于本窗口的后面。</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>取消</translation>
     </message>
 </context>
 <context>
@@ -15850,14 +15854,6 @@
         <translation>集群</translation>
     </message>
     <message>
-        <source>Open the selected node’s menu</source>
-        <translation>打开所选节点的菜单</translation>
-    </message>
-    <message>
-        <source>Select a node first.</source>
-        <translation>请先选择一个节点。</translation>
-    </message>
-    <message>
         <source>Select a message</source>
         <translation>选择消息</translation>
     </message>
@@ -15880,6 +15876,14 @@
     <message>
         <source>Duplicate the selected message</source>
         <translation>把所选消息复制一份</translation>
+    </message>
+    <message>
+        <source>Select a node or a waiting message first.</source>
+        <translation>请先选择一个节点或一条等待中的消息。</translation>
+    </message>
+    <message>
+        <source>Open the selection’s menu</source>
+        <translation>打开所选对象的菜单</translation>
     </message>
 </context>
 <context>
@@ -24970,6 +24974,14 @@
     <message>
         <source>Selected: %1</source>
         <translation>已选中：%1</translation>
+    </message>
+    <message>
+        <source>last index %1, commit index %2</source>
+        <translation>最后的索引 %1，提交索引 %2</translation>
+    </message>
+    <message>
+        <source>selected</source>
+        <translation>已选中</translation>
     </message>
 </context>
 <context>

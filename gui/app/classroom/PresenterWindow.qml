@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The audience window shows the main window's stage, caption and timeline, and fills a second screen if there is one.
-// Its buttons appear when it is touched or clicked, and disappear when it gets a key.
+// Its buttons appear when it is touched or clicked, and disappear when a key is pressed in it.
 import QtQuick
 import QtQuick.Window
 import Raftarium.App
@@ -31,6 +31,8 @@ ZoomedWindow {
     readonly property bool preparing: lessons?.preparing ?? false
     readonly property bool full: visibility === Window.FullScreen
     property bool touched: false
+    readonly property string puzzleText: !content.inPuzzle ? "" : content.puzzle.solved ? "✓ " + content.puzzle.point
+        : content.puzzle.failure || (content.puzzle.played.length === 0 ? content.puzzle.task : "")
     readonly property CommandGroup sharedCommands: CommandGroup {
         title: qsTr("Window")
         session: window.session
@@ -42,11 +44,14 @@ ZoomedWindow {
             keys: ["."]
             repeats: false
             onTriggered: checked = !checked
-            onCheckedChanged: group.say(checked ? qsTr("The audience screen is blank. Press the period key to show it.")
-                                                : qsTr("The audience screen is shown again."))
+            onCheckedChanged: group.say(checked ? qsTr("The audience screen is blank. Press the period key to show it.") : "")
         }
     }
+    readonly property bool asksNumber: lessons?.state === LessonPlayer.Asking && lessons.question.pick === "number"
     signal left()
+    signal termClicked(string term)
+
+    onAsksNumberChanged: if (asksNumber && active && otherScreen()) mirrored.Window.window.requestActivate()
 
     // A projector may be unplugged, and come back. Without it the first window needs the screen that is left.
     property var screens: Application.screens
@@ -73,6 +78,7 @@ ZoomedWindow {
         if (!isSame(there, mirrored.Screen))
             return toggleFull()
         lower()
+        sharedCommands.say(qsTr("The audience window is now behind this window."))
         mirrored.Window.window.requestActivate()
     }
 
@@ -214,7 +220,8 @@ ZoomedWindow {
             // qmllint disable unqualified
             sourceComponent: CaptionText {
                 objectName: "presentedLessonCaption"
-                forAudience: true
+                forAudience: !window.touched
+                onTermClicked: term => window.termClicked(term)
                 lessons: window.lessons
                 font.pixelSize: Theme.captionSize
                 minimumPixelSize: Theme.bodySize
@@ -235,7 +242,8 @@ ZoomedWindow {
             objectName: "presentedCaption"
             anchors { left: parent.left; right: joinCard.visible ? joinCard.left : parent.right; top: parent.top; leftMargin: 1.5 * Theme.gapLarge; rightMargin: 1.5 * Theme.gapLarge; topMargin: Theme.gap }
             height: (joinCard.visible ? 3 : 2) * Math.ceil(1.28 * Theme.captionSize)
-            text: window.content.breakRaft ? window.laboratory.sentence : window.comparing ? comparison.summary : news.text
+            text: window.content.breakRaft ? window.laboratory.sentence : window.comparing ? comparison.summary
+                : window.puzzleText || news.text
             visible: !window.content.inLesson
             textFormat: Text.PlainText
             color: Theme.color.text
@@ -274,7 +282,7 @@ ZoomedWindow {
                 Repeater {
                     model: !window.touched ? [] : window.content.inLesson ? ["lessonBack", "pause", "lessonNext"]
                          : window.content.breakRaft ? ["scheduleBack", "scheduleNext"]
-                         : window.content.inPuzzle ? ["puzzleUndo"] : ["back", "pause", "step"]
+                         : window.content.inPuzzle ? ["puzzleUndo"] : ["back", "pause", "step", "now"]
                     CommandButton {
                         required property string modelData
                         // qmllint disable unqualified
@@ -315,6 +323,7 @@ ZoomedWindow {
         }
         MouseArea {
             anchors.fill: caption
+            z: -1
             onDoubleClicked: Platform.inBrowser ? window.close() : window.otherScreen() || window.toggleFull()
         }
         MouseArea {
@@ -340,6 +349,13 @@ ZoomedWindow {
         }
         Command { name: "fullScreen"; title: qsTr("Full screen"); keys: ["F11"]; onTriggered: window.toggleFull() }
         Command {
+            name: "cancelTouch"
+            title: qsTr("Cancel")
+            keys: ["Escape"]
+            when: window.touched
+            onTriggered: window.touched = picture.partitionTool = false
+        }
+        Command {
             name: "closeAudience"
             title: qsTr("Close")
             keys: ["Escape", "F5"]
@@ -350,7 +366,8 @@ ZoomedWindow {
     CommandKeys {
         commands: CommandList { groups: [own, ...window.commands.groups] }
         onAboutToRun: command => {
-            window.touched = false
+            window.touched = window.touched && command.name === "cancelTouch"
+            blank.checked = blank.checked && command === blank
             if (!command.needsKeyboard)
                 return
             if (command.group.needsStage)

@@ -14,6 +14,7 @@ T.Button {
     property bool plain: false  // without a frame
     property int letters: small ? Theme.smallSize : Theme.bodySize
     property string hint
+    property bool hintDismissed: false  // after a tap, the button stays hovered
     property bool isData: false  // its text, see TextLabel
     readonly property color ink: danger ? Theme.color.danger : primary ? Theme.color.onAccent : Theme.color.text
 
@@ -24,8 +25,10 @@ T.Button {
     opacity: enabled ? 1 : 0.45
     Accessible.name: text
     Accessible.description: hint
+    onReleased: hintDismissed = hovered
+    onHoveredChanged: hintDismissed = false
 
-    background: Rectangle {
+    background: SmoothRectangle {
         radius: Theme.radiusSmall + 2
         color: control.primary ? Theme.color.accent
              : control.checked ? Theme.color.selection
@@ -43,5 +46,5 @@ T.Button {
         horizontalAlignment: Text.AlignHCenter
         font.weight: control.primary ? Font.DemiBold : Font.Normal
     }
-    Hint { text: control.hint; shown: control.hovered && control.hint.length > 0 }
+    Hint { text: control.hint; shown: control.hovered && !control.hintDismissed && control.hint.length > 0 }
 }

@@ -25,9 +25,17 @@ Rectangle {
 
     MouseArea {
         id: mouse
+        property bool byFinger: false  // which may only want to scroll
         anchors.fill: parent
         hoverEnabled: true
-        onPressed: root.clicked()
+        onPressed: event => {
+            byFinger = event.source === Qt.MouseEventSynthesizedByQt
+            if (!byFinger)
+                root.clicked()
+        }
+        onClicked: if (byFinger) root.clicked()
+        pressAndHoldInterval: 700  // it ends before a menu opens
+        onPressAndHold: byFinger = false
         onDoubleClicked: root.doubleClicked()
     }
     Hint {

@@ -26,6 +26,7 @@ Rectangle {
     Accessible.name: item.title
     Accessible.description: `${item.tag}. ${item.summary}. ${status.text}`
     Accessible.selected: current
+    onCurrentChanged: if (current) ScreenReader.pointAt(this)
     Accessible.onPressAction: activated()
 
     ThumbnailPlate {

@@ -119,6 +119,7 @@ T.Popup {
                 color: ListView.isCurrentItem ? Theme.color.selection : area.containsMouse ? Theme.color.hover : "transparent"
                 Accessible.role: Accessible.Button
                 Accessible.name: offer.title
+                Accessible.selected: ListView.isCurrentItem
                 Accessible.description: offer.command ?? ""
                 Accessible.onPressAction: root.take(index)
                 TextLabel {

@@ -12,10 +12,30 @@ CommandGroup {
 
     required property StageItem scene
     required property StageMenus menus
+    readonly property string node: session?.roster.marked ?? ""
+    readonly property bool canResolve: scene.cardFooter.height > 0 && !scene.cardIsEntry
+    property bool messageIsLatest: false  // it was selected after the node
 
     function select(message: var) {
         scene.selectMessage(message.key)
+        messageIsLatest = true
         ScreenReader.announce(scene, message.title)
+    }
+    function messageActions(): var {
+        if (menus.moves)
+            return Array.from(menus.moves.all).filter(move => `${move.sender} ${move.node}` === scene.heldLink)
+                .map(move => ({title: move.label, run: () => menus.moves.chosen(move.line)}))
+        return [{title: qsTr("Deliver the selected message"), run: () => scene.resolve("deliver")},
+                {title: qsTr("Drop the selected message"), run: () => scene.resolve("drop")},
+                {title: qsTr("Duplicate the selected message"), run: () => scene.resolve("duplicate")}]
+    }
+    function openMenu() {
+        if (canResolve && (messageIsLatest || !node) && messageActions().length > 0)
+            menus.openMessageMenu(messageActions())
+        else if (node)
+            menus.openNodeMenu(node)
+        else
+            say(qsTr("Select a node or a waiting message first."))
     }
     function selectNext() {
         const messages = Array.from(scene.messages())
@@ -30,15 +50,19 @@ CommandGroup {
     session: scene.session
     when: scene.visible
     needsStage: true
+    onNodeChanged: {
+        messageIsLatest = false
+        if (!scene.bare)
+            ScreenReader.announce(scene, node)
+    }
 
     Command {
-        name: "nodeMenu"
-        title: qsTr("Open the selected node’s menu")
+        name: "selectionMenu"
+        title: qsTr("Open the selection’s menu")
         keys: ["Return", "Enter", "Menu", "Shift+F10"]
         yields: true
         needsKeyboard: true
-        whyNot: root.session?.roster.marked ? "" : qsTr("Select a node first.")
-        onTriggered: root.menus.openNodeMenu(root.session.roster.marked)
+        onTriggered: root.openMenu()
     }
     Command {
         name: "selectMessage"
@@ -54,12 +78,7 @@ CommandGroup {
         name: "resolveMessage"
         title: qsTr("Message")
         when: (root.session?.controllable ?? false) && !root.scene.polled
-        whyNot: root.scene.cardFooter.height > 0 && !root.scene.cardIsEntry
-                ? "" : qsTr("Pause the cluster, and select a message in flight first (N).")
-        choices: () => [
-            {title: qsTr("Deliver the selected message"), run: () => root.scene.resolve("deliver")},
-            {title: qsTr("Drop the selected message"), run: () => root.scene.resolve("drop")},
-            {title: qsTr("Duplicate the selected message"), run: () => root.scene.resolve("duplicate")}
-        ]
+        whyNot: root.canResolve ? "" : qsTr("Pause the cluster, and select a message in flight first (N).")
+        choices: () => root.messageActions()
     }
 }

@@ -55,6 +55,11 @@ SmoothRectangle {
         bottomReserve: root.sheet ? 0 : stage.height - legend.y + Theme.gapSmall
 
         SpokenAreas { model: stage.nodeAreas }
+        Item {
+            anchors.fill: parent
+            Accessible.role: Accessible.StaticText
+            Accessible.name: stage.drawnText
+        }
         Repeater {
             model: stage.notes
             Rectangle {  // in the stage's colour, so that no link runs through the text

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// StageMenus opens the menu of a node, a link or a partition, and a client's editor. It creates each one on first use.
+// StageMenus opens the menu of a node, a link, a message or a partition, and a client's editor, each on first use.
 import QtQuick
 import Raftarium.Models
 import Raftarium.Stage
@@ -46,6 +46,11 @@ Item {
         openBeside(menu, x, y)
     }
     function openWallMenu(x: real, y: real) { openBeside(wallMenu.load(), x, y) }
+    function openMessageMenu(actions: var) {
+        const menu = messageMenu.load()
+        menu.actions = actions
+        menu.popup(scene, scene.cardFooter.x, scene.cardFooter.y)
+    }
     function editClient(name: string, at: point) { clientEditor.load().edit(name, at) }
     // The menu opens to the right of the point, or to its left if there is no room.
     function openBeside(menu: var, x: real, y: real) {
@@ -79,6 +84,17 @@ Item {
         sourceComponent: PopupMenu {
             heading: qsTr("Partition")
             MenuEntry { text: qsTr("Heal"); onTriggered: root.healRequested() }
+        }
+    }
+    LazyLoader {
+        id: messageMenu
+        sourceComponent: PopupMenu {
+            property var actions: []  // {title, run}
+
+            Repeater {
+                model: actions.length
+                MenuEntry { text: actions[index]?.title ?? ""; onTriggered: actions[index].run() }
+            }
         }
     }
     LazyLoader {

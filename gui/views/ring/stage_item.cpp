@@ -10,6 +10,8 @@
 #include "gui/views/ring/draw_client_rows.h"
 #include "gui/views/ring/ring_labels.h"
 
+#include <QAccessible>
+
 #include <algorithm>
 #include <cmath>
 
@@ -87,6 +89,12 @@ void StageItem::requestFrame() {
 void StageItem::updatePolish() {
     if (m_frameRequested) frame();
     ShapeItem::updatePolish();
+    if (!QAccessible::isActive()) return;
+    QStringList phrases;
+    for (const LetteredText& text : shapes().texts())
+        if (text.text.size() > 3) phrases << text.text;  // shorter ones mean nothing without their position
+    const QString all = phrases.join(tr(", "));
+    if (std::exchange(m_drawnText, all) != all) emit drawnTextChanged();
 }
 
 void StageItem::itemChange(ItemChange change, const ItemChangeData& data) {
@@ -189,6 +197,9 @@ void StageItem::describeNodes() {
         const observe::NodeState* node = current.node(place);
         QStringList parts{label.status, label.termText, label.stopReason,
                           node ? inferredNodeDetails(*node, *current.state) : QString()};
+        if (QAccessible::isActive() && hasFacet(node, observe::Facet::log))
+            parts << tr("last index %1, commit index %2").arg(node->log.lastIndex).arg(node->log.commitIndex);
+        if (current.ids[place] == session()->roster()->markedId()) parts << tr("selected");
         parts.removeAll(QString());
         areas.push_back({centeredRect(m_shown.places[place].centre, 2 * discRadius(), 2 * discRadius()),
                          tr("%1, %2").arg(nameAt(place), parts.join(tr(", ")))});
@@ -200,8 +211,13 @@ void StageItem::describeNodes() {
                  tr("%1, %2").arg(
                      client.name,
                      QStringList{client.request, client.outcome.text, client.outcome.detail}.join(tr(", ")))});
-    if (const auto& card = m_scene.selectionCard())
-        areas.push_back({card->rect, tr("Selected: %1").arg(card->layout.card().description())});
+    if (const auto& placed = m_scene.selectionCard()) {
+        Card card = placed->layout.card();
+        for (CardLine& line : card.lines)
+            if (line.mark == CardLine::Mark::check || line.mark == CardLine::Mark::cross)
+                line.text.prepend(line.mark == CardLine::Mark::check ? QStringLiteral("✓ ") : QStringLiteral("✕ "));
+        areas.push_back({placed->rect, tr("Selected: %1").arg(card.description())});
+    }
     m_nodeAreas.show(std::move(areas));
 }
 

@@ -26,6 +26,7 @@ class StageItem : public raftarium::gui::SessionItem {
     Q_OBJECT
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::Rows* nodeAreas READ nodeAreas CONSTANT)
+    Q_PROPERTY(QString drawnText MEMBER m_drawnText NOTIFY drawnTextChanged)  // only while a screen reader is running
     Q_PROPERTY(qreal discRadius READ discRadius NOTIFY layoutChanged)
     Q_PROPERTY(qreal ringRadius READ ringRadius NOTIFY layoutChanged)
     // Kept free: at the top left for the switches, at the foot for the legend.
@@ -101,6 +102,7 @@ public:
 
 signals:
     void layoutChanged();
+    void drawnTextChanged();
     void roomChanged();
     void messageFocusChanged();
     void looksChanged();
@@ -148,7 +150,7 @@ private:
     QSizeF m_corner{0, 0}, m_laidOutSize;
     QRectF m_clientsHeading, m_notesHeading, m_cardRect, m_cardFooter;
     bool m_cardIsEntry = false;
-    QString m_heldLink;
+    QString m_heldLink, m_drawnText;
     qreal m_bottomReserve = 0, m_slowMotion = 0;
     bool m_bare = false, m_inPuzzle = false, m_showsChances = false, m_polled = false, m_frameRequested = false;
     SeenSigns m_signs;

@@ -75,13 +75,14 @@ Item {
         Timer {
             interval: 80
             repeat: true
-            running: area.pressed && !area.mapping && (area.mouseX < strip.width * 0.05 || area.mouseX > strip.width * 0.95)
+            running: area.pressed && area.fingerX < 0 && !area.mapping && (area.mouseX < strip.width * 0.05 || area.mouseX > strip.width * 0.95)
             onTriggered: strip.scrubTo(Math.max(0, Math.min(area.mouseX, strip.width)))
         }
         PinchGesture { onZoomed: (factor, x) => strip.zoomBy(factor, x) }
         MouseArea {
             id: area
             property bool mapping: false
+            property real fingerX: -1  // where a finger is resting that may still begin a pinch
             property string hoverText
 
             function refresh() { hoverText = containsMouse ? strip.textAt(mouseX, mouseY) : "" }
@@ -94,11 +95,14 @@ Item {
             hoverEnabled: true
             onPressed: mouse => {
                 mapping = strip.inMap(mouse.y)
-                take(mouse.x)
+                fingerX = mouse.source === Qt.MouseEventSynthesizedByQt ? mouse.x : -1
+                if (fingerX < 0) take(mouse.x)
             }
+            onReleased: mouse => { if (fingerX >= 0) take(mouse.x) }
             onPositionChanged: mouse => {
                 refresh()
-                if (pressed) take(mouse.x)
+                if (Math.abs(mouse.x - fingerX) > 40) fingerX = -1
+                if (pressed && fingerX < 0) take(mouse.x)
             }
             onExited: refresh()
             Connections {

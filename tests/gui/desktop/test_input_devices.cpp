@@ -125,9 +125,8 @@ private slots:
             QVERIFY(user.stage().messages()[index].toMap()["checked"].toBool());
             QVERIFY(!spoken().filter("Selected: ").isEmpty());
         }
-        user.run("palette");
-        user.type("drop the selected");
-        QTest::keyClick(user.window(), Qt::Key_Return);
+        for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Down, Qt::Key_Down, Qt::Key_Return})
+            QTest::keyClick(user.window(), key);  // Drop
         QVERIFY(eventually(
             [&] { return !spoken().filter(QRegularExpression("^Selected: .*([Dd]ropped|[Ll]ost)")).isEmpty(); }));
 

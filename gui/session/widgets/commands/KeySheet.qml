@@ -42,10 +42,11 @@ T.Popup {
     }
     function rowOf(command: var): var {
         const keys = commands.keysOf(command)
-        // Some keyboards need these two in place of ? and Ctrl++.
-        const labels = keys.filter(key => key !== "Shift+?" && key !== "Ctrl+=")
+        // Some keyboards need these in place of ?, Ctrl++ and Return.
+        const labels = keys.filter(key => key !== "Shift+?" && key !== "Ctrl+=" && key !== "Enter")
             .map(key => command.keyLabel(key).replace(/\+(?=[^\w])/, " + "))
-        const label = keys.length > 2 ? `${labels[0]} … ${keys[keys.length - 1].slice(-1)}` : labels.join("  ")
+        const isRange = keys.length > 2 && keys[0].length === keys[keys.length - 1].length
+        const label = isRange ? `${labels[0]} … ${keys[keys.length - 1].slice(-1)}` : labels.slice(0, 2).join("  ")
         return {keys, label, title: command.title}
     }
     readonly property real room: parent === null ? 0 : parent.Window.height - 2 * Theme.gap - topPadding - bottomPadding
