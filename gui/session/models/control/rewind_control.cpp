@@ -11,6 +11,7 @@
 #include "gui/session/models/text/typed_path.h"
 #include "gui/session/models/time/player.h"
 
+#include <QCoreApplication>
 #include <QFileInfo>
 
 #include <algorithm>
@@ -140,7 +141,8 @@ void RewindControl::noteEvents(const std::vector<observe::Event>& events) {
         const auto* const taken = std::get_if<observe::ActionTaken>(&event.kind);
         if (taken != nullptr && m_shownRewinds != 0 && event.atNs > m_openedNs && isFailedMemberChange(*taken) &&
             std::exchange(m_ownFailure, {}) != taken->error)
-            m_actions.say(tr("The membership change failed: %1").arg(QString::fromStdString(taken->error)),
+            m_actions.say(tr("The membership change failed: %1")
+                              .arg(QCoreApplication::translate("Control", taken->error.c_str())),
                           QString::fromStdString(taken->line), true);
     }
     if (hasChanged) refreshPast();
