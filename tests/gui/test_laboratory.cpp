@@ -68,7 +68,8 @@ private slots:
         QVERIFY(shown("laboratoryTitle").startsWith("Cost of the rule"));
 
         lab.leave();
-        QTRY_VERIFY_WITH_TIMEOUT(part<Session>("session").controllable() && part<Session>("session").clusterName() == "home", kPatienceMs);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            part<Session>("session").controllable() && part<Session>("session").clusterName() == "home", kPatienceMs);
     }
 
     // These nodes violate their check during the setup too.

@@ -177,7 +177,8 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(student.poll()["stage"].isObject(), kWithinMs);
 
         m_lessons->leave();
-        QTRY_VERIFY_WITH_TIMEOUT(m_content->session()->clusterName() == "home" && m_content->session()->history().size() > 0, kWithinMs);
+        QTRY_VERIFY_WITH_TIMEOUT(
+            m_content->session()->clusterName() == "home" && m_content->session()->history().size() > 0, kWithinMs);
         const QJsonValue update = student.poll();
         QVERIFY(update["screen"]["title"]["en"] == "" && update["stage"].isUndefined());
         QCOMPARE(student.vote(1, 1, 0), 409);

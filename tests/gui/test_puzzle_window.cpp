@@ -59,7 +59,8 @@ private slots:
         QVERIFY(user.start() && user.click("Solve a puzzle") && reaches(user, 0));
         gui::PuzzlePlayer& puzzle = puzzleOf(user);
         QVERIFY(user.control("Puzzle 1 of 16") && user.control("Click a node to make a move."));
-        for (const char* hidden : {"barWrite", "barRead", "barKillLeader", "faultsButton", "workspaceSwitch", "puzzleUndo", "puzzleNext"})
+        for (const char* hidden :
+             {"barWrite", "barRead", "barKillLeader", "faultsButton", "workspaceSwitch", "puzzleUndo", "puzzleNext"})
             QVERIFY2(!user.control(hidden), hidden);
 
         QVERIFY(makeMove(user, "n2", "Time out n2"));

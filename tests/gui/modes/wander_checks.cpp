@@ -22,8 +22,8 @@ void addFinding(const QString& text) {
 void keepWarning(QtMsgType type, const QMessageLogContext& context, const QString& text) {
     // The offscreen platform cannot raise or constrain a window, and says so.
     if (text.startsWith("This plugin does not support")) return;
-// Qt prints this if any QML Timer starts just after the last one has stopped. The Timer still runs.
-if (text == u"QUnifiedTimer::stopAnimationDriver: driver is not running") return;
+    // Qt prints this if any QML Timer starts just after the last one has stopped. The Timer still runs.
+    if (text == u"QUnifiedTimer::stopAnimationDriver: driver is not running") return;
     if (type == QtWarningMsg || type == QtCriticalMsg) addFinding(text);
     previousHandler(type, context, text);
 }
