@@ -3,8 +3,6 @@
 
 #include "gui/kit/theme/glyph_sheet.h"
 
-#include "gui/kit/theme/text_font.h"
-
 #include <QFontMetricsF>
 #include <QGlyphRun>
 #include <QPainter>
@@ -88,13 +86,14 @@ const GlyphSheet::Line& GlyphSheet::lineOf(const LetteredText& text) {
     const Lettering& look = text.look;
     const auto style =
         static_cast<quint64>(std::max(look.pixels, 1) << 12 | look.weight << 2 | look.fixed << 1 | int(look.shrinks));
-    const Line& whole = cached(style, [&] { return shape(text.text, fontFor(text)); });
-    if (whole.width <= text.box.width() + kTextOverhang) return whole;
-    const auto room = static_cast<quint64>(1 + 64 * std::max(0.0, text.box.width()));
-    return cached(room << 32 | style, [&] {
-        const FittedText fit = fitted(text);
+    const auto shapeIn = [&](qreal width) {
+        const FittedText fit = fitted({QRectF(0, 0, width, 1), text.text, look});
         return shape(fit.text, fit.font);
-    });
+    };
+    const Line& whole = cached(style, [&] { return shapeIn(qInf()); });
+    if (whole.width <= text.box.width()) return whole;
+    const auto room = static_cast<quint64>(1 + 64 * std::max(0.0, text.box.width()));
+    return cached(room << 32 | style, [&] { return shapeIn(text.box.width()); });
 }
 
 void GlyphSheet::write(const LetteredText& text, std::vector<Placed>& placed) {

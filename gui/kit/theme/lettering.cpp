@@ -3,7 +3,6 @@
 
 #include "gui/kit/theme/lettering.h"
 
-#include "gui/kit/theme/text_font.h"
 #include "gui/kit/theme/theme.h"
 
 #include <QFontMetricsF>
@@ -22,9 +21,11 @@ QFont fontOf(const Lettering& look) {
 }
 
 FittedText fitted(const LetteredText& text) {
-    FittedText out{text.text, fontFor(text), {}, {}};
+    FittedText out{text.text, fontOf(text.look), {}, {}};
+    // Shaping would draw the x in "0x39" as a multiplication sign.
+    if (out.text.contains(QLatin1String("0x"))) out.font.setStyleStrategy(QFont::PreferNoShaping);
     qreal width = QFontMetricsF(out.font).horizontalAdvance(out.text);
-    const qreal room = text.box.width() + kTextOverhang;
+    const qreal room = text.box.width() + 0.5;
     if (width > room && text.look.shrinks) {
         const int pixels = static_cast<int>(std::floor(text.look.pixels * room / width));
         out.font.setPixelSize(std::max(pixels, kLeastLetters));
