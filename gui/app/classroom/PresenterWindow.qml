@@ -82,13 +82,13 @@ ZoomedWindow {
         mirrored.Window.window.requestActivate()
     }
 
+    width: 1280
+    height: 720
     minimumWidth: 480
     minimumHeight: 300
     title: qsTr("%1 – audience view").arg(subject)
     color: Theme.color.window
     Component.onCompleted: {
-        width = Math.min(1280, mirrored.Window.width)
-        height = Math.min(720, mirrored.Window.height)
         visible = true
         moveTo(otherScreen())
     }
