@@ -10,11 +10,10 @@
 #include "gui/panels/console/console_model.h"
 #include "gui/panels/storage/store_poll.h"
 #include "tests/gui/scene.h"
+#include "tests/gui/session_window.h"
 #include "tests/runner/test_class.h"
 
 #include <QFileInfo>
-#include <QQmlComponent>
-#include <QQmlEngine>
 #include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
@@ -202,13 +201,9 @@ private:
     }
 
     static void checkAccessBadge(Session& session) {
-        QQmlEngine engine;
-        engine.addImportPath(QStringLiteral("qrc:/qt/qml"));
-        QQmlComponent component(&engine);
-        component.setData("import Raftarium.App\nHeader { width: 1600; caption: Caption {} }", {});
-        const std::unique_ptr<QObject> header(
-            component.createWithInitialProperties({{QStringLiteral("session"), QVariant::fromValue(&session)}}));
-        QVERIFY2(header, qPrintable(component.errorString()));
+        const gui::SessionWindow window(&session, nullptr, {1600, 1000});
+        const QObject* const header = window.window();
+        QVERIFY(header);
         auto* badge = header->findChild<QObject*>(QStringLiteral("accessBadge"));
         QVERIFY(badge);
         QCOMPARE(badge->property("text").toString(), QStringLiteral("Read-only"));
