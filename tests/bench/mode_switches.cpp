@@ -19,7 +19,9 @@ namespace {
 std::array<double, 3> measure() {
     // Idle pool threads expire after 30 s.
     QEventLoop idle;
-    QTimer::singleShot(35'000, &idle, &QEventLoop::quit);
+    QTimer timer;
+    QObject::connect(&timer, &QTimer::timeout, &idle, &QEventLoop::quit);
+    timer.start(35'000);
     idle.exec();
     const auto count = [](const char* folder) {
         return static_cast<double>(
