@@ -6,6 +6,7 @@
 #include "gui/app/startup/options.h"
 #include "gui/kit/theme/clip.h"
 #include "gui/kit/theme/theme.h"
+#include "gui/session/models/platform.h"
 #include "gui/session/models/text/language.h"
 #include "gui/views/host/view_list.h"
 
@@ -131,7 +132,7 @@ MainWindow::MainWindow(WindowContent& content, ClusterOpener* opener, const QSiz
         qWarning().noquote() << component.errorString();
     else if (m_engine->incubationController() == nullptr)  // without one, lists create their hidden rows at once
         m_engine->setIncubationController(m_window->incubationController());
-    if (m_window != nullptr && !size.isValid()) new WindowPlacement(*m_window, settings);
+    if (m_window != nullptr && !size.isValid() && !Platform::inBrowser()) new WindowPlacement(*m_window, settings);
 }
 
 MainWindow::~MainWindow() {
