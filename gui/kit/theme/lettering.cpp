@@ -24,6 +24,7 @@ FittedText fitted(const LetteredText& text) {
     FittedText out{text.text, fontOf(text.look), {}, {}};
     // Shaping would draw the x in "0x39" as a multiplication sign.
     if (out.text.contains(QLatin1String("0x"))) out.font.setStyleStrategy(QFont::PreferNoShaping);
+    if (std::isinf(text.box.width())) return out;  // everything fits, and nothing can be aligned
     qreal width = QFontMetricsF(out.font).horizontalAdvance(out.text);
     const qreal room = text.box.width() + 0.5;
     if (width > room && text.look.shrinks) {
