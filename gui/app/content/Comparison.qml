@@ -32,6 +32,7 @@ Card {
 
         ScrollGesture {
             enabled: scrollBar.visible
+            visibleSteps: runs.visibleColumns
             stepsPerNotch: 1
             onScrolled: steps => runs.scrollBy(steps)
         }

@@ -23,6 +23,7 @@ class ComparisonItem : public raftarium::gui::SessionItem {
     // These are shares of all columns, as in a ScrollBar.
     Q_PROPERTY(double scrollPosition READ scrollPosition NOTIFY outputChanged)
     Q_PROPERTY(double scrollSize READ scrollSize NOTIFY outputChanged)
+    Q_PROPERTY(double visibleColumns READ visibleColumns NOTIFY outputChanged)
 
 public:
     explicit ComparisonItem(QQuickItem* parent = nullptr);
@@ -32,6 +33,7 @@ public:
     QString summary() const { return m_summary; }
     double scrollPosition() const { return (m_scroll.position - m_scroll.min) / columnCount(); }
     double scrollSize() const { return m_scroll.visible / columnCount(); }
+    double visibleColumns() const { return m_scroll.visible; }
 
     Q_INVOKABLE void scrollBy(double columns);
     Q_INVOKABLE void scrollTo(double position);  // see scrollPosition

@@ -3,13 +3,13 @@
 
 // ScrollGesture turns a wheel, a touchpad and a finger on its parent into whole steps, for views that are no Flickable.
 import QtQuick
-import Raftarium.Theme
 
 Item {
     id: root
 
     property bool vertical: false
-    property real stepSize: 48 * Theme.u  // of a row or a column
+    property real visibleSteps: 1
+    property real stepSize: (vertical ? height : width) / Math.max(1, visibleSteps)  // of a row or a column
     property real stepsPerNotch: 3
     property bool insidePage: false  // the page around it takes vertical scrolling, unless Shift is held
     property real rest: 0  // the part of a step that has been scrolled

@@ -44,7 +44,7 @@ ViewItem {
     }
 
     SpokenAreas { model: root.nodeAreas }
-    ScrollGesture { onScrolled: steps => root.scrollBy(steps) }
+    ScrollGesture { visibleSteps: root.visibleColumns; onScrolled: steps => root.scrollBy(steps) }
     MouseArea {
         id: pointer
 

@@ -213,5 +213,5 @@ Item {
             onClicked: axis.scroll(-5)
         }
     }
-    ScrollGesture { stepsPerNotch: 1; onScrolled: steps => axis.scroll(-steps) }
+    ScrollGesture { stepSize: axis.pitch; stepsPerNotch: 1; onScrolled: steps => axis.scroll(-steps) }
 }

@@ -65,6 +65,7 @@ ReportCard {
         }
         ScrollGesture {
             insidePage: true
+            visibleSteps: chart.visibleColumns
             stepsPerNotch: 1
             onScrolled: steps => chart.scrollBy(steps)
         }
