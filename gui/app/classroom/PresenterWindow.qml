@@ -4,6 +4,7 @@
 // The audience window shows the main window's stage, caption and timeline, and fills a second screen if there is one.
 // Its buttons appear when it is touched or clicked, and disappear when a key is pressed in it.
 import QtQuick
+import QtQuick.Templates as T
 import QtQuick.Window
 import Raftarium.App
 import Raftarium.Laboratory
@@ -43,6 +44,7 @@ ZoomedWindow {
             title: qsTr("Blank the audience screen")
             keys: ["."]
             repeats: false
+            everywhere: true
             onTriggered: checked = !checked
             onCheckedChanged: group.say(checked ? qsTr("The audience screen is blank. Press the period key to show it.") : "")
         }
@@ -89,6 +91,8 @@ ZoomedWindow {
     title: qsTr("%1 – audience view").arg(subject)
     color: Theme.color.window
     Component.onCompleted: {
+        width = Math.min(width, mirrored.Screen.width - 16)
+        height = Math.min(height, mirrored.Screen.height - 48)
         visible = true
         moveTo(otherScreen())
     }
@@ -336,6 +340,7 @@ ZoomedWindow {
 
             Rectangle { anchors.fill: parent; visible: blank.checked; color: "black" }
         }
+        Binding { target: sheet.T.Overlay.overlay; property: "opacity"; value: blank.checked ? 0 : 1 }
     }
     CommandGroup {
         id: own
