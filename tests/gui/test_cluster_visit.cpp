@@ -201,7 +201,8 @@ private:
     }
 
     static void checkAccessBadge(Session& session) {
-        const gui::SessionWindow window(&session, nullptr, {1600, 1000});
+        gui::ClusterOpener opener;
+        const gui::SessionWindow window(&session, &opener, {1600, 1000});
         const QObject* const header = window.window();
         QVERIFY(header);
         auto* badge = header->findChild<QObject*>(QStringLiteral("accessBadge"));

@@ -83,7 +83,7 @@ class TestRenderers : public QObject {
 private slots:
     void initTestCase() {
         RAFTARIUM_SKIP_WITHOUT(QGuiApplication::platformName() == u"xcb", "needs Xvfb");
-        if (!QOpenGLContext().create()) QSKIP("this Xvfb has no OpenGL");
+        RAFTARIUM_SKIP_WITHOUT(QOpenGLContext().create(), "needs an Xvfb with OpenGL");
         gui::Theme::instance();  // before the render thread needs it
     }
 
