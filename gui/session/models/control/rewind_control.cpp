@@ -7,6 +7,7 @@
 #include "cluster/observe/action_names.h"
 #include "gui/session/models/control/actions.h"
 #include "gui/session/models/control/time_control.h"
+#include "gui/session/models/text/language.h"
 #include "gui/session/models/text/say.h"
 #include "gui/session/models/text/typed_path.h"
 #include "gui/session/models/time/player.h"
@@ -37,6 +38,14 @@ bool isFailedMemberChange(const observe::ActionTaken& action) {
     return action.outcome == observe::ActionOutcome::failed &&
            (observe::isAction(action, "addNode") || observe::isAction(action, "promoteNode") ||
             observe::isAction(action, "removeNode") || observe::isAction(action, "wipeNode"));
+}
+
+// An event has its error only in English. The catalog has the fixed ones, and etcd's own errors stay searchable.
+QString memberChangeFailure(const std::string& error) {
+    const QString reason = QCoreApplication::translate("Control", error.c_str());
+    if (Language::current() != u"en" && reason.toStdString() == error && !error.starts_with("etcdserver:"))
+        return RewindControl::tr("The membership change failed. See Events for the reason.");
+    return RewindControl::tr("The membership change failed: %1").arg(reason);
 }
 
 // Capitalizes the first word, unless it is a name such as "n1".
@@ -141,9 +150,7 @@ void RewindControl::noteEvents(const std::vector<observe::Event>& events) {
         const auto* const taken = std::get_if<observe::ActionTaken>(&event.kind);
         if (taken != nullptr && m_shownRewinds != 0 && event.atNs > m_openedNs && isFailedMemberChange(*taken) &&
             std::exchange(m_ownFailure, {}) != taken->error)
-            m_actions.say(tr("The membership change failed: %1")
-                              .arg(QCoreApplication::translate("Control", taken->error.c_str())),
-                          QString::fromStdString(taken->line), true);
+            m_actions.say(memberChangeFailure(taken->error), QString::fromStdString(taken->line), true);
     }
     if (hasChanged) refreshPast();
     // The events are not in the history yet.
