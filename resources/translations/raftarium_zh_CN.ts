@@ -6986,6 +6986,10 @@
         <source>Close</source>
         <translation>关闭</translation>
     </message>
+    <message>
+        <source>Grades</source>
+        <translation>成绩</translation>
+    </message>
 </context>
 <context>
     <name>GradeBookToolbar</name>
@@ -7261,6 +7265,10 @@
     <message>
         <source>Back</source>
         <translation>返回</translation>
+    </message>
+    <message>
+        <source>Guide</source>
+        <translation>指南</translation>
     </message>
 </context>
 <context>
@@ -8622,6 +8630,13 @@
     </message>
 </context>
 <context>
+    <name>KeySheet</name>
+    <message>
+        <source>Keyboard shortcuts</source>
+        <translation>键盘快捷键</translation>
+    </message>
+</context>
+<context>
     <name>KeyToolbar</name>
     <message>
         <source>Commands on keys</source>
@@ -9301,6 +9316,10 @@
     <message>
         <source>puzzles</source>
         <translation>谜题</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>课程</translation>
     </message>
 </context>
 <context>
@@ -14267,6 +14286,10 @@
     <message>
         <source>Lease ID</source>
         <translation>租约 ID</translation>
+    </message>
+    <message>
+        <source>Value editor</source>
+        <translation>值编辑器</translation>
     </message>
 </context>
 <context>
@@ -19339,6 +19362,10 @@
     <message>
         <source>Done</source>
         <translation>完成</translation>
+    </message>
+    <message>
+        <source>One-minute tour</source>
+        <translation>一分钟导览</translation>
     </message>
 </context>
 <context>
@@ -24751,6 +24778,10 @@
     <message>
         <source>The membership change failed: %1</source>
         <translation>成员变更失败：%1</translation>
+    </message>
+    <message>
+        <source>The membership change failed. See Events for the reason.</source>
+        <translation>成员变更失败。原因请见“事件”。</translation>
     </message>
 </context>
 <context>

@@ -10,7 +10,7 @@ import Raftarium.Theme
 import Raftarium.Timeline
 import Raftarium.Widgets
 
-T.Popup {
+ModalPopup {
     id: root
     objectName: "branchPlayer"
 
@@ -20,12 +20,10 @@ T.Popup {
     property alias picture: pictures.current
     property alias looks: pictures.looks
 
-    parent: T.Overlay.overlay
+    title: second.branchTitle
     width: parent.Window.width
     height: parent.Window.height
     padding: Theme.gapLarge
-    modal: true
-    focus: true
     visible: true
     closePolicy: T.Popup.NoAutoClose
 

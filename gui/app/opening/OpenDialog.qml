@@ -14,7 +14,7 @@ import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Widgets
 
-T.Popup {
+ModalPopup {
     id: root
     objectName: "openDialog"
 
@@ -80,17 +80,11 @@ T.Popup {
             opener.openRemote()
     }
 
-    parent: T.Overlay.overlay
-    // In Qt 6.4, the overlay may still have the window's previous size.
-    x: Math.round((parent.Window.width - width) / 2)
-    y: Math.round((parent.Window.height - height) / 2)
+    title: qsTr("Open")
     width: Math.min(940 * Theme.u, parent.Window.width - 2 * Theme.gapLarge)
     height: Math.min(620 * Theme.u, parent.Window.height - 2 * Theme.gapLarge)
-    modal: true
-    focus: true
     padding: Theme.gapLarge * 1.25
     closePolicy: T.Popup.CloseOnEscape
-    T.Overlay.modal: Rectangle { color: Theme.color.scrim }
     background: Card {}
     onClosed: {
         opener.cancelConnecting()
@@ -111,7 +105,7 @@ T.Popup {
     }
 
     contentItem: Item {
-        TextLabel { id: title; text: qsTr("Open"); font.pixelSize: Theme.headingSize; font.weight: Font.DemiBold }
+        TextLabel { id: title; text: root.title; font.pixelSize: Theme.headingSize; font.weight: Font.DemiBold }
 
         Column {
             id: kinds

@@ -8,10 +8,9 @@ import QtQuick
 import QtQuick.Templates as T
 import Raftarium.Theme
 
-T.Popup {
+ModalPopup {
     id: root
 
-    property string title
     property string body
     property string command
     property string yes
@@ -40,12 +39,6 @@ T.Popup {
         accepted()
     }
 
-    parent: T.Overlay.overlay
-    // The overlay's size can lag behind the window's.
-    x: Math.round((parent.Window.width - width) / 2)
-    y: Math.round((parent.Window.height - height) / 2)
-    modal: true
-    focus: true
     padding: Theme.gapLarge * 1.5
     width: Math.min(480 * Theme.u, parent ? parent.Window.width - 4 * Theme.gapLarge : 480)
     implicitHeight: contentItem.implicitHeight + topPadding + bottomPadding
@@ -58,7 +51,6 @@ T.Popup {
     }
     onClosed: if (!answered) rejected()
 
-    T.Overlay.modal: Rectangle { color: Theme.color.scrim }
     // qmllint disable unqualified
     background: LazyLoader {
         needed: root.visible
@@ -67,9 +59,6 @@ T.Popup {
     contentItem: Column {
         id: column
         spacing: Theme.gapLarge
-        Accessible.role: Accessible.Dialog
-        Accessible.name: root.title
-        Accessible.description: root.body
         LazyLoader {
             width: parent.width
             needed: root.visible

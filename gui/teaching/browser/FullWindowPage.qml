@@ -6,14 +6,11 @@ import QtQuick
 import QtQuick.Templates as T
 import Raftarium.Theme
 
-T.Popup {
-    parent: T.Overlay.overlay
+ModalPopup {
     // In Qt 6.4 the overlay may still have an earlier size of the window.
     width: parent?.Window.width ?? 0
     height: parent?.Window.height ?? 0
-    modal: true
     dim: false
-    focus: true
     closePolicy: T.Popup.NoAutoClose
     background: Rectangle {
         color: Theme.color.window

@@ -60,6 +60,7 @@ FullWindowPage {
     }
 
     objectName: "lessonBrowser"
+    title: qsTr("Lessons")
     padding: 1.5 * Theme.gapLarge
     topPadding: Theme.gapLarge
     bottomPadding: Theme.gap

@@ -22,6 +22,7 @@ FullWindowPage {
     signal languageChosen(string language)
 
     objectName: "welcomeScreen"
+    title: qsTr("Welcome to Raftarium")
     padding: 1.5 * Theme.gapLarge
     onOpened: opener.forceActiveFocus()
 
@@ -40,7 +41,7 @@ FullWindowPage {
                 spacing: Theme.gap
 
                 WrappedLabel {
-                    text: qsTr("Welcome to Raftarium")
+                    text: root.title
                     horizontalAlignment: Text.AlignHCenter
                     font.pixelSize: Math.round(1.35 * Theme.captionSize)
                     font.weight: Font.DemiBold

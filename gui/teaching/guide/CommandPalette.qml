@@ -5,11 +5,10 @@
 pragma ComponentBehavior: Bound
 
 import QtQuick
-import QtQuick.Templates as T
 import Raftarium.Guide
 import Raftarium.Theme
 
-T.Popup {
+ModalPopup {
     id: root
 
     // Called when the palette opens: the list of {title, kind, run}, and where they have them {keys, command, words}:
@@ -39,16 +38,12 @@ T.Popup {
         one.run()
     }
 
-    parent: T.Overlay.overlay
-    x: Math.round((parent.Window.width - width) / 2)
+    title: qsTr("Commands")
     y: Math.round(parent.Window.height * 0.12)
     width: Math.min(720 * Theme.u, parent.Window.width - 2 * Theme.gapLarge)
     height: implicitHeight
     implicitHeight: field.height + (list.count > 0 ? list.height : none.height) + Theme.gap + topPadding + bottomPadding
-    modal: true
-    focus: true
     padding: Theme.gap
-    T.Overlay.modal: Rectangle { color: Theme.color.scrim }
     background: Card { border.color: Theme.color.strongLine }
     onAboutToShow: {
         const now = offers()

@@ -5,11 +5,10 @@
 pragma ComponentBehavior: Bound
 
 import QtQuick
-import QtQuick.Templates as T
 import Raftarium.Guide
 import Raftarium.Theme
 
-T.Popup {
+ModalPopup {
     id: root
 
     property var lessons: []  // {name, label, title, misconceptions: [{wrong, right}]}
@@ -27,16 +26,10 @@ T.Popup {
     }
     function lessonOf(name: string): var { return lessons.find(one => one.name === name) }
 
-    parent: T.Overlay.overlay
-    // In Qt 6.4 the overlay may still have an earlier size of the window.
-    x: Math.round((parent.Window.width - width) / 2)
-    y: Math.round((parent.Window.height - height) / 2)
+    title: qsTr("Glossary")
     width: Math.min(940 * Theme.u, parent.Window.width - 2 * Theme.gapLarge)
     height: Math.min(640 * Theme.u, parent.Window.height - 2 * Theme.gapLarge)
-    modal: true
-    focus: true
     padding: Theme.gapLarge
-    T.Overlay.modal: Rectangle { color: Theme.color.scrim }
     background: Card {}
     onOpened: {
         if (term.length === 0)

@@ -6,12 +6,11 @@
 pragma ComponentBehavior: Bound
 
 import QtQuick
-import QtQuick.Templates as T
 import Raftarium.Guide
 import Raftarium.Theme
 import Raftarium.Widgets
 
-T.Popup {
+ModalPopup {
     id: root
 
     readonly property var pages: Array.from(Manual.guidePages(Qt.uiLanguage))
@@ -48,16 +47,11 @@ T.Popup {
     }
 
     objectName: "guide"
-    parent: T.Overlay.overlay
-    // In Qt 6.4 the overlay may still have an earlier size of the window.
-    x: Math.round((parent.Window.width - width) / 2)
+    title: qsTr("Guide")
     y: Theme.gapLarge
     width: Math.min(80 * Theme.bodySize, parent.Window.width - 2 * Theme.gapLarge)
     height: parent.Window.height - 2 * y
-    modal: true
-    focus: true
     padding: Theme.gapLarge
-    T.Overlay.modal: Rectangle { color: Theme.color.scrim }
     background: Card {}
     onOpened: pane.forceActiveFocus()
     onLookChanged: restyle.ask()

@@ -8,7 +8,7 @@ import QtQuick
 import QtQuick.Templates as T
 import Raftarium.Theme
 
-T.Popup {
+ModalPopup {
     id: root
 
     // {item, title, text}, in their order. Those whose item is not shown are left out when the tour begins.
@@ -39,12 +39,10 @@ T.Popup {
     onStopChanged: look()
     onOpened: { look(); on.forceActiveFocus(Qt.TabFocusReason) }
 
-    parent: T.Overlay.overlay
+    title: qsTr("One-minute tour")
     width: parent.Window.width
     height: parent.Window.height
-    modal: true
     dim: false
-    focus: true
     closePolicy: T.Popup.CloseOnEscape
     // Once the window has laid out its parts anew.
     onWidthChanged: after.ask()

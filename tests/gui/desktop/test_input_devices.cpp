@@ -33,9 +33,12 @@ private slots:
         const QPoint node = stage->mapToScene(stage->centreOf("n2")).toPoint();
         QTest::keyClick(audience, Qt::Key_Period);
         QCOMPARE(audience->grabWindow().pixelColor(node), QColor(Qt::black));
-        tap(audience, stage->mapToScene(stage->centreOf("n1")).toPoint());  // only shows the picture again
+        tap(audience, node);  // only shows the picture again
         QCOMPARE(user.session().roster()->marked(), "");
-        tap(audience, node);
+        tap(audience, node);                        // this is a double tap
+        QTest::keyClick(audience, Qt::Key_Period);  // works while the node's menu is open
+        QVERIFY(user.evaluate("commands.named('blank').checked").toBool());
+        QTest::keyClick(audience, Qt::Key_Period);
         QVERIFY(tap(audience, "Kill (SIGKILL)"));
         QVERIFY(eventually([&] { return user.session().summary()->stoppedNodes() == 1; }));
         QVERIFY(tap(audience, "Logs"));
@@ -137,8 +140,15 @@ private slots:
     void aScreenReaderFindsQuestionsDialogsAndErrors() {
         ModeUser& user = *m_user;
         user.evaluate("questions.askWipe('n2')");
-        QVERIFY(spoken().contains(user.topPopup()->property("title").toString()));
+        QCOMPARE(spoken(QAccessible::Dialog), QStringList{user.topPopup()->property("title").toString()});
         QVERIFY(user.click("Cancel"));
+        QVERIFY(ModeUser::activate(user.window()));
+        for (const char* command : {"palette", "guide", "glossary", "shortcuts", "tour", "open", "lessons"}) {
+            user.run(command);
+            QVERIFY2(eventually([&] { return !spoken(QAccessible::Dialog).join("").isEmpty(); }), command);
+            QTest::keyClick(user.window(), Qt::Key_Escape);
+            QVERIFY2(spoken(QAccessible::Dialog).isEmpty(), command);
+        }
         QVERIFY(user.transition([&] { user.lessons().open(user.path("lesson.yaml"), 3); }));
         QVERIFY(eventually([&] { return spoken().contains("Which"); }));
         (void)user.start({"--replay", user.path("missing.raftrace")});
@@ -174,11 +184,12 @@ private:
         });
         return found ? item : nullptr;
     }
-    QStringList spoken() const {
+    QStringList spoken(std::optional<QAccessible::Role> role = {}) const {
         QStringList names;
         for (QList<QAccessibleInterface*> nodes{m_user->window()->accessibleRoot()}; !nodes.isEmpty();) {
             const QAccessibleInterface* const node = nodes.takeFirst();
-            if (!node->state().invisible) names << node->text(QAccessible::Name).simplified();
+            if (!node->state().invisible && role.value_or(node->role()) == node->role())
+                names << node->text(QAccessible::Name).simplified();
             for (int index = node->childCount() - 1; index >= 0; --index) nodes << node->child(index);
         }
         return names;

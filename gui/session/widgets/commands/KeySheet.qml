@@ -5,27 +5,20 @@
 pragma ComponentBehavior: Bound
 
 import QtQuick
-import QtQuick.Templates as T
 import Raftarium.Theme
 import Raftarium.Widgets
 
-T.Popup {
+ModalPopup {
     id: root
     required property CommandList commands
 
     objectName: "keySheet"
 
-    parent: T.Overlay.overlay
-    // In Qt 6.4 the overlay may still have an earlier size of the window.
-    x: Math.round((parent.Window.width - width) / 2)
-    y: Math.round((parent.Window.height - height) / 2)
-    modal: true
-    focus: true
+    title: qsTr("Keyboard shortcuts")
     padding: Theme.gapLarge * 1.5
     // This popup does not take its size from its content by itself.
     implicitWidth: contentItem.implicitWidth + leftPadding + rightPadding
     implicitHeight: contentItem.implicitHeight + topPadding + bottomPadding
-    T.Overlay.modal: Rectangle { color: Theme.color.scrim }
     background: Card {}
     onOpened: sheet.forceLayout()  // its rows exist only while it is visible
 

@@ -28,14 +28,12 @@ Item {
 
     onGradedChanged: focusContent()
 
-    T.Popup {
+    ModalPopup {
         objectName: "gradeBook"
-        parent: T.Overlay.overlay
+        title: qsTr("Grades")
         width: root.Window.width
         height: root.Window.height
         visible: root.book.view === GradeBook.Table
-        modal: true
-        focus: true
         padding: Theme.gapLarge
         closePolicy: T.Popup.NoAutoClose
         onOpened: root.focusContent()

@@ -105,14 +105,12 @@ Item {
             canRetry: false
         }
     }
-    T.Popup {
+    ModalPopup {
         id: joining
-        parent: T.Overlay.overlay
+        title: qsTr("Share with the class")
         width: root.Window.width
         height: root.Window.height
         bottomPadding: Theme.gapLarge
-        modal: true
-        focus: true
         closePolicy: T.Popup.CloseOnEscape
         onClosed: if (root.live) root.live.joinScreenShown = false
 

@@ -101,16 +101,12 @@ Item {
         function onChanged() { draft.dismiss() }
     }
 
-    T.Popup {
+    ModalPopup {
         id: sheet
-        parent: T.Overlay.overlay
-        x: Math.round((parent.Window.width - width) / 2)
-        y: Math.round((parent.Window.height - height) / 2)
+        title: qsTr("Value editor")
         width: parent ? Math.min(1100 * Theme.u, parent.Window.width - 4 * Theme.gapLarge) : 0
         height: parent ? Math.min(860 * Theme.u, parent.Window.height - 4 * Theme.gapLarge) : 0
         visible: root.large && root.visible
-        modal: true
-        focus: true
         padding: Theme.gapLarge
         closePolicy: T.Popup.NoAutoClose
         onClosed: {
@@ -120,7 +116,6 @@ Item {
             else if (root.visible)
                 area.forceActiveFocus()
         }
-        T.Overlay.modal: Rectangle { color: Theme.color.scrim }
         background: Card {}
         contentItem: Item {
             id: room
