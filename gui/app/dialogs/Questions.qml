@@ -19,7 +19,7 @@ Item {
     function askWipe(name: string) { members.askWipe(name) }
     function askRemove(name: string) { members.askRemove(name) }
     function askPresent() { presentDialog.open() }
-    // Calls `proceed` at once if `loss` is empty.
+    // Calls `proceed` at once if `loss` is empty. Pass a closure, because Qt 6.12 crashes on an unbound method.
     function confirmLoss(loss: string, proceed: var) {
         lossDialog.body = loss
         lossDialog.proceed = proceed
@@ -63,7 +63,7 @@ Item {
     }
     Connections {
         target: root.opener
-        function onConfirmationNeeded(loss: string) { root.confirmLoss(loss, root.opener.confirmed) }
+        function onConfirmationNeeded(loss: string) { root.confirmLoss(loss, () => root.opener.confirmed()) }
     }
     Dialog {
         id: lossDialog
