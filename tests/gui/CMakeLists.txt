@@ -115,7 +115,9 @@ add_subdirectory(views)
 
 raftarium_test(test_two_screens COMMAND test_gui TestGuidance theClassHasItsWindow
   -platform offscreen:configfile=${CMAKE_CURRENT_SOURCE_DIR}/two_screens.json USES test_guidance.cpp)
-set_tests_properties(test_two_screens PROPERTIES LABELS gui)
+raftarium_test(test_export_scaled COMMAND test_gui TestExport pictureOfAnySize stretchOfTime USES test_export.cpp)
+set_property(TEST test_export_scaled APPEND PROPERTY ENVIRONMENT_MODIFICATION QT_SCALE_FACTOR=set:1.5 QT_QPA_PLATFORM=set:offscreen)
+set_tests_properties(test_two_screens test_export_scaled PROPERTIES LABELS gui)
 
 # Qt Quick Test: the views, driven with clicks and keys; its main is Qt's.
 add_executable(test_quick quick/main.cpp quick/bench.cpp quick/bench.h fake_cluster.h)

@@ -99,6 +99,14 @@ private slots:
         const Ended ended = takePicture(directory.filePath("window.png"), 1, environment);
         QVERIFY2(ended.code == 0, ended.out + ended.err);
     }
+    void aScreenshotHasTheRequestedSizeAtAnyScale() {
+        const QTemporaryDir directory;
+        QProcessEnvironment environment = environmentIn(directory);
+        environment.insert("QT_SCALE_FACTOR", "1.5");
+        const QString file = directory.filePath("window.png");
+        QCOMPARE(runApp({"--lessons", "--size", "901x601", "--at", "1", "--screenshot", file}, environment).code, 0);
+        QCOMPARE(QImage(file).size(), QSize(901, 601));
+    }
     void showsALivingCluster();
     void saysWhatToDoWithoutADisplay();
     void noPictureOfABadRecording_data();

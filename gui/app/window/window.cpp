@@ -185,7 +185,7 @@ base::Status MainWindow::save(const QString& path) const {
     if (image.isNull())
         return base::sayError(base::Errc::internal,
                               {RAFTARIUM_TEXT("Window", "The window could not be drawn. Is a display available?"), {}});
-    if (!image.save(path))
+    if (!image.scaled(m_window->size(), Qt::IgnoreAspectRatio, Qt::SmoothTransformation).save(path))
         return base::sayError(
             base::Errc::ioError,
             {RAFTARIUM_TEXT("Window",
