@@ -76,7 +76,7 @@ Item {
         if (large && !alwaysLarge)
             large = false
         else
-            confirmDiscard(close)
+            confirmDiscard(() => root.close())
     }
 
     implicitHeight: large ? 0 : form.implicitHeight
