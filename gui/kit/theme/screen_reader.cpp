@@ -9,7 +9,7 @@ namespace raftarium::gui {
 
 void ScreenReader::announce([[maybe_unused]] QQuickItem* item, [[maybe_unused]] const QString& text) const {
 #if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
-    if (!QAccessible::isActive() || text.isEmpty()) return;
+    if (text.isEmpty()) return;
     // The item may become visible only because of this text.
     const auto send = [item, text] {
         QAccessibleAnnouncementEvent event(item, text);

@@ -155,6 +155,23 @@ private slots:
         QVERIFY(eventually([&] { return !spoken().filter("No such file").isEmpty(); }));
     }
 
+    void captionsAndNoticesAreAnnounced() {
+#if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
+        static QStringList announced;
+        const auto previous = QAccessible::installUpdateHandler([](QAccessibleEvent* event) {
+            if (event->type() == QAccessible::Announcement)
+                announced << static_cast<QAccessibleAnnouncementEvent*>(event)->message();
+        });
+        const auto restore = qScopeGuard([previous] { QAccessible::installUpdateHandler(previous); });
+        m_user->session().actions()->say("A notice", {}, true);
+        QVERIFY(eventually([] { return announced.contains("A notice"); }));
+        m_user->run("write");
+        QVERIFY(eventually([] { return !announced.filter("Alice").isEmpty(); }));
+#else
+        QSKIP("announcements need Qt 6.8");
+#endif
+    }
+
 private:
     void tap(QWindow* window, QPoint at) const {
         QTest::touchEvent(window, m_screen).press(0, at);

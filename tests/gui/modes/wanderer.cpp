@@ -120,6 +120,10 @@ void Wanderer::runCommand() {
         "activeFocusItem?.activeFocusOnTab) activeFocusItem.focus = false");
     if (m_user.topPopup() != nullptr || !m_user.evaluate(command + "?.offered").toBool()) return;
 
+    // The choices may have changed while the window was activated.
+    const QString entry = "commands.entriesOf(" + command + ")[" + way + "]";
+    if (!byKey && m_user.evaluate(entry + " === undefined").toBool()) return runCommand();
+
     // These only move the focus or scroll, if there is anywhere to go. A waiting Next already shows a prompt.
     const bool mayDoNothing =
         QStringList{"cancel", "nextPane", "nextChange", "previousChange"}.contains(name) ||
@@ -129,7 +133,7 @@ void Wanderer::runCommand() {
     if (byKey)
         QTest::keySequence(window, QKeySequence(way));
     else
-        m_user.evaluate("commands.entriesOf(" + command + ")[" + way + "].run()");
+        m_user.evaluate(entry + ".run()");
     m_checks.expect(mayDoNothing || QTest::qWaitFor([&] { return m_checks.state() != before; }, gui::kWithinMs / 4),
                     name + " is offered, but does nothing in the state " + before + ", with the focus on " +
                         m_user.evaluate("String(activeFocusItem)").toString());
