@@ -32,7 +32,7 @@ Card {
 
         ScrollGesture {
             enabled: scrollBar.visible
-            visibleSteps: runs.visibleColumns
+            stepSize: runs.columnWidth
             stepsPerNotch: 1
             onScrolled: steps => runs.scrollBy(steps)
         }

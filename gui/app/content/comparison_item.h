@@ -23,7 +23,7 @@ class ComparisonItem : public raftarium::gui::SessionItem {
     // These are shares of all columns, as in a ScrollBar.
     Q_PROPERTY(double scrollPosition READ scrollPosition NOTIFY outputChanged)
     Q_PROPERTY(double scrollSize READ scrollSize NOTIFY outputChanged)
-    Q_PROPERTY(double visibleColumns READ visibleColumns NOTIFY outputChanged)
+    Q_PROPERTY(double columnWidth READ columnWidth NOTIFY outputChanged)
 
 public:
     explicit ComparisonItem(QQuickItem* parent = nullptr);
@@ -33,7 +33,8 @@ public:
     QString summary() const { return m_summary; }
     double scrollPosition() const { return (m_scroll.position - m_scroll.min) / columnCount(); }
     double scrollSize() const { return m_scroll.visible / columnCount(); }
-    double visibleColumns() const { return m_scroll.visible; }
+    // In each half, the names and the statuses are about as wide as two columns.
+    double columnWidth() const { return width() / 2 / (m_scroll.visible + 2); }
 
     Q_INVOKABLE void scrollBy(double columns);
     Q_INVOKABLE void scrollTo(double position);  // see scrollPosition

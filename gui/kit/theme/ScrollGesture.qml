@@ -8,8 +8,7 @@ Item {
     id: root
 
     property bool vertical: false
-    property real visibleSteps: 1
-    property real stepSize: (vertical ? height : width) / Math.max(1, visibleSteps)  // of a row or a column
+    required property real stepSize  // of a row or a column
     property real stepsPerNotch: 3
     property bool insidePage: false  // the page around it takes vertical scrolling, unless Shift is held
     property real rest: 0  // the part of a step that has been scrolled

@@ -44,7 +44,7 @@ ViewItem {
     }
 
     SpokenAreas { model: root.nodeAreas }
-    ScrollGesture { visibleSteps: root.visibleColumns; onScrolled: steps => root.scrollBy(steps) }
+    ScrollGesture { stepSize: root.columnWidth; onScrolled: steps => root.scrollBy(steps) }
     MouseArea {
         id: pointer
 

@@ -114,6 +114,12 @@ ViewItem::Published ViewItem::current() const {
     now.description = m_output.description;
     now.offer = m_output.offer;
     now.scroll = m_output.scroll;
+    now.columnWidth = width();
+    for (const HitArea& area : m_output.hitAreas)  // the outer cells may be cut off while they scroll
+        if (const auto* entry = std::get_if<observe::EntryRef>(&area.subject)) {
+            const double column = static_cast<double>(entry->index) - now.scroll.position;
+            if (column >= 1 && column < 3) now.columnWidth = std::min(now.columnWidth, std::round(area.rect.width()));
+        }
     now.legend = m_output.legend;
     now.legendTerm = m_output.legendTerm;
     for (const HitArea& area : m_output.hitAreas)

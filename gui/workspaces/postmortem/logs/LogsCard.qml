@@ -65,7 +65,7 @@ ReportCard {
         }
         ScrollGesture {
             insidePage: true
-            visibleSteps: chart.visibleColumns
+            stepSize: chart.columnWidth
             stepsPerNotch: 1
             onScrolled: steps => chart.scrollBy(steps)
         }

@@ -21,7 +21,7 @@ class LogChart : public raftarium::gui::ShapeItem {
     // The first visible column and the number of visible columns, as shares of all columns.
     Q_PROPERTY(qreal scrollPosition READ scrollPosition NOTIFY scrolled)
     Q_PROPERTY(qreal scrollSize READ scrollSize NOTIFY scrolled)
-    Q_PROPERTY(double visibleColumns READ visibleColumns NOTIFY scrolled)
+    Q_PROPERTY(double columnWidth READ columnWidth NOTIFY scrolled)
     Q_PROPERTY(QString cursorText READ cursorText NOTIFY cursorMoved)
 
 public:
@@ -32,7 +32,9 @@ public:
     bool empty() const { return m_layout.columns.empty() || m_layout.members.empty(); }
     qreal scrollPosition() const { return shareOf(m_layout.first); }
     qreal scrollSize() const { return empty() ? 1 : shareOf(m_layout.end - m_layout.first); }
-    double visibleColumns() const { return static_cast<double>(m_layout.end - m_layout.first); }
+    double columnWidth() const {
+        return (m_layout.width - m_layout.left) / std::max(1.0, static_cast<double>(m_layout.end - m_layout.first));
+    }
     QString cursorText() const { return describe(cursorRow(), m_layout.columnOf(m_cursorIndex)); }
 
     Q_INVOKABLE void scrollTo(qreal position);
