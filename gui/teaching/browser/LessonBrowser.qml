@@ -37,6 +37,7 @@ FullWindowPage {
         const ofKind = Array.from(catalog.keys).filter(one => items[one].kind === kind)
         grid.jumpTo(ofKind.includes(key) ? key : progress.suggest(ofKind))
         header.field.forceActiveFocus()
+        header.field.selectAll()
     }
     function start(key: string, resume: bool) {
         if (items[key])
@@ -48,10 +49,7 @@ FullWindowPage {
     }
     // When a dialog above the browser closes, Qt gives the focus to the window behind both.
     function reclaimFocus() {
-        let item = content.focusedItem
-        while (item && item !== root.parent)  // the overlay, which holds all popups
-            item = item.parent
-        if (opened && content.focusedItem && !item)
+        if (opened && isFocusBehind())
             header.field.forceActiveFocus()
     }
     function resultSections(): var {
