@@ -1483,12 +1483,12 @@
         <translation>请完成任务，或者再按一次“下一步”查看一种做法。</translation>
     </message>
     <message>
-        <source>Choose an answer first, or press again to skip the question.</source>
-        <translation>请先选择一个答案，或者再按一次跳过这道题。</translation>
-    </message>
-    <message>
         <source>Nobody has voted yet. Press again to reveal anyway.</source>
         <translation>还没有人投票。再按一次仍可揭晓。</translation>
+    </message>
+    <message>
+        <source>Answer first, or press again to skip the question.</source>
+        <translation>请先作答，或再按一次跳过此题。</translation>
     </message>
 </context>
 <context>
@@ -12830,6 +12830,10 @@
     <message>
         <source>Type a number</source>
         <translation>输入一个数字</translation>
+    </message>
+    <message>
+        <source>%1 Or choose with the Up and Down keys.</source>
+        <translation>%1也可以用上下方向键选择。</translation>
     </message>
 </context>
 <context>

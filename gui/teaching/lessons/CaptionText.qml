@@ -25,8 +25,7 @@ Text {
         if (lessons.live.round > 0)
             return lessons.live.voted > 0 ? "" : qsTr("Nobody has voted yet. Press again to reveal anyway.")
         return lessons.state === LessonPlayer.Task ? qsTr("Complete the task, or press Next again to see a solution.")
-                                                   : qsTr("Choose an answer first, or press again to skip the "
-                                                   + "question.")
+                                                   : qsTr("Answer first, or press again to skip the question.")
     }
     readonly property real minimumHeight: smallest.implicitHeight
 

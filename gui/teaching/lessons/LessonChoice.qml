@@ -50,7 +50,7 @@ SmoothRectangle {
     opacity: question.revealed && !choice.correct && !choice.chosen && !votesShown ? 0.6 : 1
     activeFocusOnTab: selectable || activeFocus
     Accessible.role: Accessible.RadioButton
-    Accessible.name: choice.letter + ": " + choice.text
+    Accessible.name: lettered ? choice.letter + ": " + choice.text : choice.text
     Accessible.description: verdictText
     Accessible.checked: choice.chosen
     Accessible.onCheckedChanged: if (choice.chosen) ScreenReader.announce(this, Accessible.name)

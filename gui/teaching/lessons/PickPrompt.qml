@@ -41,6 +41,7 @@ Item {
         }
         color: Theme.color.accent
         font.pixelSize: root.textSize
+        Accessible.name: qsTr("%1 Or choose with the Up and Down keys.").arg(text)
     }
     Field {
         id: field
@@ -51,7 +52,7 @@ Item {
         font.family: Theme.sans
         font.pixelSize: root.textSize
         placeholderText: qsTr("Type a number")
-        inputMethodHints: Qt.ImhDigitsOnly
+        inputMethodHints: root.question.fractional ? Qt.ImhFormattedNumbersOnly : Qt.ImhDigitsOnly
         validator: RegularExpressionValidator { regularExpression: /[-.0-9０-９]{0,9}/ }
         onTextEdited: root.question.pickValue(text)
         onAccepted: root.lessons.reveal()

@@ -46,6 +46,13 @@ const lesson::Answer* QuestionModel::shownMark() const {
     return found == m_run->answers().end() ? nullptr : &*found;
 }
 
+bool QuestionModel::fractional() const {
+    return shownMark() != nullptr &&
+           std::ranges::any_of(m_run->lesson().steps[*m_step].choices, [](const lesson::Choice& choice) {
+               return choice.value.find('.') != std::string::npos;
+           });
+}
+
 int QuestionModel::chosen() const {
     const auto found = std::ranges::find_if(choices(), &ChoiceRow::chosen);
     return found == choices().end() ? -1 : static_cast<int>(found - choices().begin());

@@ -32,7 +32,8 @@ class QuestionModel : public QObject {
     Q_PROPERTY(bool tested READ tested NOTIFY questionChanged)           // the student finds the answer by a task
     Q_PROPERTY(raftarium::gui::Rows* choices READ choiceModel CONSTANT)  // of choiceRow
     Q_PROPERTY(int listed READ listed NOTIFY choicesChanged)  // the rows, except one for an answer of another value
-    Q_PROPERTY(int chosen READ chosen NOTIFY choicesChanged)  // -1 if no choice is
+    Q_PROPERTY(bool fractional READ fractional NOTIFY choicesChanged)   // an answer has a decimal point
+    Q_PROPERTY(int chosen READ chosen NOTIFY choicesChanged)            // -1 if no choice is
     Q_PROPERTY(int totalBefore READ totalBefore NOTIFY choicesChanged)  // the votes in the first round
     Q_PROPERTY(int totalAfter READ totalAfter NOTIFY choicesChanged)
     Q_PROPERTY(QString voteSummary READ voteSummary NOTIFY choicesChanged)   // "A 9 → 4 · B 3 → 8", or empty
@@ -57,6 +58,7 @@ public:
     Rows* choiceModel() { return &m_choices; }
     const std::vector<ChoiceRow>& choices() const { return m_choices.rows(); }
     int listed() const { return shownMark() != nullptr ? static_cast<int>(shownMark()->choices.size()) : 0; }
+    bool fractional() const;
     int chosen() const;
     bool chosenByClass() const;
     int totalBefore() const { return total(&ChoiceRow::votesBefore); }

@@ -32,10 +32,10 @@ CommandGroup {
     function openMenu() {
         if (canResolve && (messageIsLatest || !node) && messageActions().length > 0)
             menus.openMessageMenu(messageActions())
-        else if (node)
-            menus.openNodeMenu(node)
-        else
+        else if (!node)
             say(qsTr("Select a node or a waiting message first."))
+        else if (!scene.pick(scene.centreOf(node).x, scene.centreOf(node).y))  // as the answer to a question
+            menus.openNodeMenu(node)
     }
     function selectNext() {
         const messages = Array.from(scene.messages())

@@ -155,6 +155,35 @@ private slots:
         QVERIFY(eventually([&] { return !spoken().filter("No such file").isEmpty(); }));
     }
 
+    void theKeyboardAnswersWithNumbersAndNodes() {
+        ModeUser& user = *m_user;
+        user.write("picks.yaml",
+                   "title: Picks\nabout: About\ncluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm, say: One}\n"
+                   "  - {ask: Count, pick: number, choices: [{value: '1', right: true}, {value: '2'}], say: Two}\n"
+                   "  - {ask: Who, pick: node, choices: [{value: n1, right: true}, {en: None}], say: Three}\n");
+        const auto reaches = [&](auto state) { return eventually([&] { return user.lessons().state() == state; }); };
+        QVERIFY(user.transition([&] { user.lessons().open(user.path("picks.yaml"), 1); }));
+        QVERIFY(reaches(gui::LessonPlayer::Reading));
+        user.run("present");
+        QVERIFY(ModeUser::activate(user.audience()) && ModeUser::activate(user.window()));
+        user.run("glossary");
+        user.run("lessonNext");
+        QVERIFY(reaches(gui::LessonPlayer::Asking));
+        QVERIFY(eventually([&] { return user.topPopup()->property("activeFocus").toBool(); }));
+        QTest::keyClick(user.window(), Qt::Key_Escape);
+        user.type("2.");
+        QCOMPARE(user.evaluate("[activeFocusItem.text, commands.named('blank').checked].join()"), "2,true");
+
+        user.run("lessonNext");
+        QVERIFY(reaches(gui::LessonPlayer::Reading));
+        user.run("lessonNext");
+        QVERIFY(reaches(gui::LessonPlayer::Asking));
+        user.window()->grabWindow();
+        user.type("1");
+        QTest::keyClick(user.window(), Qt::Key_Return);
+        QCOMPARE(user.evaluate("lessons.question.chosen"), 0);
+    }
+
     void captionsAndNoticesAreAnnounced() {
 #if QT_VERSION >= QT_VERSION_CHECK(6, 8, 0)
         static QStringList announced;

@@ -24,6 +24,18 @@ Item {
 
     onKeysChanged: addShortcuts()
 
+    // A field takes every printable key, but one for digits has no use for a clicker's period.
+    Connections {
+        target: (root.focused as TextInput)?.inputMethodHints & Qt.ImhDigitsOnly ? root.focused.Keys : null
+        function onPressed(event: var) {
+            const command = root.commands.forKey(event.text)
+            if (!command?.everywhere)
+                return
+            event.accepted = true
+            if (command.repeats || !event.isAutoRepeat)
+                command.trigger(event.text)
+        }
+    }
     ListModel { id: sequences }
     Instantiator {
         model: sequences
