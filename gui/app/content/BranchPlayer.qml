@@ -3,14 +3,13 @@
 
 // BranchPlayer covers the window with the recording of one branch. The cluster behind it is not affected.
 import QtQuick
-import QtQuick.Templates as T
 import Raftarium.App
 import Raftarium.Models
 import Raftarium.Theme
 import Raftarium.Timeline
 import Raftarium.Widgets
 
-ModalPopup {
+FullWindowPage {
     id: root
     objectName: "branchPlayer"
 
@@ -21,13 +20,9 @@ ModalPopup {
     property alias looks: pictures.looks
 
     title: second.branchTitle
-    width: parent.Window.width
-    height: parent.Window.height
     padding: Theme.gapLarge
     visible: true
-    closePolicy: T.Popup.NoAutoClose
 
-    background: Rectangle { color: Theme.color.window }
     contentItem: Item {
         FramePulse { id: pulse; session: root.session }
         FrameAnimation { running: pulse.smooth; onTriggered: pulse.beat() }

@@ -3,7 +3,6 @@
 
 // GradeBookPage covers the window with the teacher's grade book.
 import QtQuick
-import QtQuick.Templates as T
 import Raftarium.Exercises
 import Raftarium.Models
 import Raftarium.Theme
@@ -28,17 +27,12 @@ Item {
 
     onGradedChanged: focusContent()
 
-    ModalPopup {
+    FullWindowPage {
         objectName: "gradeBook"
         title: qsTr("Grades")
-        width: root.Window.width
-        height: root.Window.height
         visible: root.book.view === GradeBook.Table
         padding: Theme.gapLarge
-        closePolicy: T.Popup.NoAutoClose
         onOpened: root.focusContent()
-
-        background: Rectangle { color: Theme.color.window }
 
         Item {
             anchors.fill: parent

@@ -105,16 +105,13 @@ Item {
             canRetry: false
         }
     }
-    ModalPopup {
+    FullWindowPage {
         id: joining
         title: qsTr("Share with the class")
-        width: root.Window.width
-        height: root.Window.height
         bottomPadding: Theme.gapLarge
         closePolicy: T.Popup.CloseOnEscape
         onClosed: if (root.live) root.live.joinScreenShown = false
 
-        background: Rectangle { color: Theme.color.window }
         contentItem: ColumnLayout {
             spacing: Theme.gap
 
