@@ -5,6 +5,7 @@
 
 #include "gui/app/startup/options.h"
 #include "gui/kit/theme/clip.h"
+#include "gui/kit/theme/double_tap.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/session/models/platform.h"
 #include "gui/session/models/text/language.h"
@@ -147,13 +148,7 @@ bool MainWindow::eventFilter(QObject* object, QEvent* event) {
         m_engine->retranslate();
         m_content.retranslate();
     }
-    // In Qt 6.4, a MouseArea never accepts a double tap, and so it misses the finger's release.
-    if (event->type() == QEvent::MouseButtonDblClick && object->inherits("QQuickMouseArea") &&
-        object->property("pressed").toBool()) {
-        object->event(event);
-        event->accept();
-        return true;
-    }
+    if (deliverDoubleTap(*object, *event)) return true;
     if (event->type() == QEvent::MouseButtonPress && m_window && object == m_window)
         leaveTextField(*m_window, static_cast<QMouseEvent*>(event)->position());
     return QObject::eventFilter(object, event);
