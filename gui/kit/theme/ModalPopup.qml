@@ -11,8 +11,14 @@ T.Popup {
 
     property string title  // a screen reader says this when the popup opens
     // Something that appears behind the popup may take the focus. It gets the focus back when the popup closes.
+    property Item displaced: null
     readonly property Later focusCheck: Later {
-        onDue: if (root.opened && root.isFocusBehind()) root.forceActiveFocus()
+        onDue: {
+            if (!root.opened || !root.isFocusBehind())
+                return
+            root.displaced = root.parent.Window.activeFocusItem
+            root.forceActiveFocus()
+        }
     }
 
     function isFocusBehind(): bool {
@@ -30,6 +36,11 @@ T.Popup {
     modal: true
     focus: true
     onActiveFocusChanged: if (!activeFocus && opened) focusCheck.ask()
+    onClosed: {
+        if (displaced?.visible && isFocusBehind())
+            displaced.forceActiveFocus()
+        displaced = null
+    }
     // Only an item has accessible properties. This one has the role of a dialog.
     onAboutToShow: contentItem.parent.Accessible.name = Qt.binding(() => title)
 
