@@ -19,17 +19,18 @@ CommandGroup {
     signal replayRequested()
     signal bookmarkRequested()
 
-    function orSay(reason: string, change: var) {
-        const state = () => [player.mode === Player.Following || player.time, player.mode,
-                             time.autoSpeed || time.speed].join()
+    function position(): string { return [player.mode === Player.Following || player.time, player.mode].join() }
+    function pace(): string { return [position(), time.autoSpeed || time.speed].join() }
+    function orSay(reason: string, state: var, change: var) {
         const before = state()
         change()
         if (state() === before)
             say(reason)
     }
-    function goBack(move: var) { orSay(qsTr("There is nothing earlier."), move) }
+    function goBack(move: var) { orSay(qsTr("There is nothing earlier."), () => position(), move) }
+    function goToNextCaption() { goOn(false, () => forwardRequested()) }
     function goOn(stepsCluster: bool, move: var) {
-        stepsCluster ? move() : orSay(qsTr("This is the latest moment."), move)
+        stepsCluster ? move() : orSay(qsTr("This is the latest moment."), () => position(), move)
     }
 
     title: qsTr("Time")
@@ -51,7 +52,7 @@ CommandGroup {
         keys: ["Left", "PgUp"]
         yields: true
         when: !root.guided
-        onTriggered: root.goBack(root.backRequested)
+        onTriggered: root.goBack(() => root.backRequested())
     }
     Command {
         name: "next"
@@ -59,7 +60,7 @@ CommandGroup {
         keys: ["Right", "PgDown"]
         yields: true
         when: !root.guided
-        onTriggered: root.time.showsPausedCluster ? root.time.step(false) : root.goOn(false, root.forwardRequested)
+        onTriggered: root.time.showsPausedCluster ? root.time.step(false) : root.goToNextCaption()
     }
     Command {
         name: "step"
@@ -68,14 +69,15 @@ CommandGroup {
               ? qsTr("Advance the cluster to the next event. With Shift, stop at heartbeats too.")
               : qsTr("Go to the next caption (→)")
         when: root.pausable
-        onTriggered: root.time.controlsCluster ? root.time.stepByClick() : root.goOn(false, root.forwardRequested)
+        onTriggered: root.time.controlsCluster ? root.time.stepByClick() : root.goToNextCaption()
     }
     Command {
         name: "slowly"
         title: qsTr("Replay slowly")
         keys: ["S"]
         when: !root.guided
-        onTriggered: root.orSay(qsTr("There is nothing to replay yet."), root.replayRequested)
+        onTriggered: root.orSay(qsTr("There is nothing to replay yet."), () => root.pace(),
+                                () => root.replayRequested())
     }
     Command {
         name: "previousEvent"
@@ -100,13 +102,13 @@ CommandGroup {
         name: "slower"
         title: qsTr("Slower")
         keys: ["["]
-        onTriggered: root.orSay(qsTr("This is the lowest speed."), () => root.time.scaleSpeed(0.5))
+        onTriggered: root.orSay(qsTr("This is the lowest speed."), () => root.pace(), () => root.time.scaleSpeed(0.5))
     }
     Command {
         name: "faster"
         title: qsTr("Faster")
         keys: ["]"]
-        onTriggered: root.orSay(qsTr("This is the highest speed."), () => root.time.scaleSpeed(2))
+        onTriggered: root.orSay(qsTr("This is the highest speed."), () => root.pace(), () => root.time.scaleSpeed(2))
     }
     Command {
         name: "autoSpeed"
