@@ -12833,7 +12833,7 @@
     </message>
     <message>
         <source>%1 Or choose with the Up and Down keys.</source>
-        <translation>%1也可以用上下方向键选择。</translation>
+        <translation>%1 也可以用上下方向键选择。</translation>
     </message>
 </context>
 <context>
