@@ -19,8 +19,8 @@ CommandGroup {
     signal replayRequested()
     signal bookmarkRequested()
 
-    function position(): string { return [player.mode === Player.Following || player.time, player.mode].join() }
-    function pace(): string { return [position(), time.autoSpeed || time.speed].join() }
+    function position(): string { return `${player.mode === Player.Following || player.time} ${player.mode}` }
+    function pace(): string { return `${position()} ${time.autoSpeed || time.speed}` }
     function orSay(reason: string, state: var, change: var) {
         const before = state()
         change()
