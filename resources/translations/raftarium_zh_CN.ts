@@ -5359,8 +5359,8 @@
         <translation>进程 {0} 正在管理集群 {1}，但没有应答：请用“kill {0}”结束它，再重新启动集群</translation>
     </message>
     <message>
-        <source>{1} needs port {0}, but another program is using that port: stop that program, then start the node again</source>
-        <translation>{1} 的端口 {0} 被另一个程序占用：请结束那个程序，再启动节点</translation>
+        <source>{1} needs port {0}, but another program is using that port: stop that program, then try again</source>
+        <translation>{1} 的端口 {0} 被另一个程序占用：请结束那个程序，再重试</translation>
     </message>
     <message>
         <source>a node was killed but has not exited yet; it may be blocked on disk I/O</source>

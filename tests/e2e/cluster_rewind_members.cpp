@@ -3,11 +3,14 @@
 
 // These tests rewind across membership changes, snapshot transfers, freezes, defragmentation and sleep.
 #include "cluster/control/rewind/situation_file.h"
+#include "cluster/control/spec/ports.h"
 #include "cluster/control/spec/spec_file.h"
 #include "tests/e2e/rewindable_cluster.h"
 #include "tests/runner/test_class.h"
 
 #include <csignal>
+#include <netinet/in.h>
+#include <sys/socket.h>
 #include <sys/wait.h>
 
 namespace cluster_rewind_members_test {
@@ -244,7 +247,7 @@ private slots:
         QVERIFY(fixture.begin());
         const base::Nanoseconds beforeNs = fixture.now();
         const std::string before = fixture.describe();
-        const control::NodeSpec wiped = fixture.nodeOf("n2");
+        const control::NodeSpec wiped = fixture.nodeOf("n2"), removed = fixture.nodeOf("n1");
         VERIFY_OK(fixture.perform(control::AddNode{true}));
         QVERIFY(fixture.awaitEverywhere("1"));
         QVERIFY(fixture.write("2") && fixture.awaitEverywhere("2"));
@@ -278,6 +281,61 @@ private slots:
         QCOMPARE(fixture.past().restart, control::Past::Restart::none);
         QCOMPARE(fixture.describe(), after);
         QVERIFY(fixture.write("4") && fixture.awaitEverywhere("4"));
+
+        // The copy's nodes still redirect the original port of n1.
+        VERIFY_OK(control::destroyCluster("demo"));
+        QVERIFY(!control::reservePort(removed.peerPort, "copy"));
+    }
+
+    void formerMembersKeepTheirPortsWhileARunNeedsThem() {
+        const auto isOffered = [](const control::NodeSpec& node) {
+            return control::reservePort(node.clientPort, "other") || control::reservePort(node.peerPort, "other");
+        };
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin() && fixture.awaitQuiet());
+        const control::NodeSpec removed = fixture.nodeOf("n3");
+        VERIFY_OK(fixture.perform(control::RemoveNode{"n3"}));
+        QVERIFY(!isOffered(removed));
+        VERIFY_OK(control::reservePort(removed.peerPort, "demo"));
+
+        const base::Nanoseconds removedNs = fixture.now();
+        VERIFY_OK(fixture.perform(control::AddNode{true}));
+        const control::NodeSpec added = fixture.nodeOf("n4");
+        VERIFY_OK(fixture.cluster->rewind({removedNs}));
+        QVERIFY(!isOffered(added));
+
+        // In the next session, only the branch knows these two.
+        control::killNodes(*fixture.cluster);
+        fixture.cluster.reset();
+        auto reopened = control::openCluster("demo", fixture.program, true);
+        VERIFY_OK(reopened);
+        fixture.cluster = std::move(*reopened);
+        QVERIFY(!isOffered(removed) && !isOffered(added));
+        VERIFY_OK(fixture.cluster->deleteBranch(1));
+        QVERIFY(isOffered(removed) && isOffered(added));
+    }
+
+    void aRewindNamesThePortThatAnotherProgramHasTaken() {
+        ChangingCluster fixture;
+        QVERIFY(fixture.begin() && fixture.awaitQuiet());
+        const std::uint16_t port = fixture.nodeOf("n3").clientPort;
+        const base::Nanoseconds beforeNs = fixture.now();
+        VERIFY_OK(fixture.perform(control::RemoveNode{"n3"}));
+        control::Fd server(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+        const int on = 1;
+        ::setsockopt(server.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
+        const sockaddr_in address{AF_INET, htons(port), {htonl(INADDR_LOOPBACK)}, {}};
+        QCOMPARE(::bind(server.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address), 0);
+        QCOMPARE(::listen(server.get(), 1), 0);
+
+        const base::Status rewound = fixture.cluster->rewind({beforeNs});
+        QVERIFY(!rewound);
+        QVERIFY2(rewound.error().text.starts_with("n3 needs port " + std::to_string(port)),
+                 rewound.error().text.c_str());
+        QCOMPARE(fixture.up().size(), std::size_t{2});
+        server = control::Fd();
+        VERIFY_OK(fixture.cluster->rewind({beforeNs}));
+        QCOMPARE(fixture.up().size(), std::size_t{3});
     }
 
     void aSnapshotTransferCanBeEnteredAndNeedsItsSender() {

@@ -32,6 +32,10 @@ Cutoff::Reason reasonFor(clock::Unrepeatable what) {
     return Cutoff::Reason::stuckNode;
 }
 
+bool isStart(const Action& action) {
+    return std::holds_alternative<StartNode>(action) || std::holds_alternative<StartAll>(action);
+}
+
 std::size_t bytesOf(const RunInput& input) { return kBytesPerInput + input.requests.size(); }
 
 }  // namespace
@@ -151,8 +155,7 @@ RunDriver::Outcome RunDriver::perform(const Action& action) {
     m_isPerforming = false;
     m_run.inputs[index].endNs = std::max(m_run.inputs[index].atNs, m_settledNs);
     // A start that failed, for example because the port was taken, would succeed in a replay.
-    const bool isStart = std::holds_alternative<StartNode>(action) || std::holds_alternative<StartAll>(action);
-    if (isStart && !outcome && !membersChanged) m_run.inputs.pop_back();
+    if (run_driver::isStart(action) && !outcome && !membersChanged) m_run.inputs.pop_back();
     if (isActive()) (void)m_parts.clock.advanceTo(0);
     return outcome;
 }
@@ -325,7 +328,11 @@ base::Status RunDriver::replayInput(const RunInput& input) {
     m_parts.clock.owner().set(false, m_clock.state().speed);
     m_parts.clock.setInterruption(clock::kNever);
     if (m_run.inputs.size() == index) return outcome.error();  // a node could not start
-    return m_parts.clock.advanceTo(input.endNs);
+    base::Status advanced = m_parts.clock.advanceTo(input.endNs);
+    // If only some of the nodes could start, the reason says more than the digests do.
+    const bool differs = !advanced && advanced.error().code == base::Errc::corruption;
+    if (differs && !outcome && run_driver::isStart(*input.action)) return outcome.error();
+    return advanced;
 }
 
 base::Status RunDriver::replay(const Run& original) {

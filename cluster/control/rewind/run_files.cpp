@@ -145,6 +145,21 @@ base::Status createSession(const ClusterSpec& spec) {
     return status ? run_files::forEachDisk(spec.directory, firstDisksOf(session), copyTree) : status;
 }
 
+std::vector<ClusterSpec> specsOfRuns(const std::string& cluster) {
+    std::vector<ClusterSpec> specs;
+    const auto addSpecsOf = [&specs](const std::string& run) {
+        if (auto first = readFirstSpec(run)) specs.push_back(std::move(*first));
+        if (auto last = readSpec(lastDisksOf(run))) specs.push_back(std::move(*last));
+    };
+    // A rewind renames a run in this order.
+    addSpecsOf(sessionDirectory(cluster));
+    addSpecsOf(run_files::parkingDirectory(cluster));
+    addSpecsOf(parkedDirectory(cluster));
+    const std::filesystem::path branches = branchesDirectory(cluster);
+    for (const std::string& name : run_files::namesIn(branches)) addSpecsOf(branches / name);
+    return specs;
+}
+
 base::Status parkRun(const std::string& cluster) {
     using namespace run_files;
     const std::string parking = parkingDirectory(cluster);

@@ -23,6 +23,8 @@ namespace raftarium::control {
 base::Status checkFirstDisksSize(const ClusterSpec& spec);  // every rewind copies them, so they must be small
 // Replaces session/ with one that starts from the cluster's present disks. No node may be running.
 base::Status createSession(const ClusterSpec& spec);
+// Returns the readable specs of the first and last disks of all runs. Another process may be rewinding meanwhile.
+std::vector<ClusterSpec> specsOfRuns(const std::string& cluster);
 
 // --- The steps of a rewind. No node may be running.
 base::Status parkRun(const std::string& cluster);

@@ -8,6 +8,7 @@
 #include "cluster/control/rewind/run_paths.h"
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/paths.h"
+#include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/node_command.h"
 #include "cluster/os/atomic_write.h"
 
@@ -159,6 +160,18 @@ base::Status withFirstDisks(const std::string& runDirectory,
     if (status) status = use(directory);
     (void)removeTree(directory);
     return status;
+}
+
+base::Result<ClusterSpec> readFirstSpec(const std::string& runDirectory) {
+    const std::string directory = firstDisksOf(runDirectory), path = stored_disks::archiveOf(runDirectory);
+    // In this order, the spec is found even if another process is packing the disks.
+    if (auto spec = readSpec(directory); spec || !stored_disks::isPacked(runDirectory)) return spec;
+    archive::ZipReader zip(path);
+    while (const auto entry = zip.next()) {
+        if (directory + "/" + entry->path != specFile(directory)) continue;
+        if (const auto text = zip.read(entry->size)) return decodeSpec(*text, directory);
+    }
+    return base::Error{base::Errc::corruption, path + " is damaged"};
 }
 
 void addFirstDiskFiles(const std::string& runDirectory, const std::string& prefix,

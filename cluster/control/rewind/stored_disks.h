@@ -7,6 +7,7 @@
 
 #include "cluster/archive/zip_reader.h"
 #include "cluster/archive/zip_writer.h"
+#include "cluster/control/spec/cluster_spec.h"
 
 #include <functional>
 
@@ -25,6 +26,7 @@ base::Status unpackEntry(archive::ZipReader& zip, const std::string& target);
 void packFirstDisks(const std::string& runDirectory);  // leaves them as they are if that fails or saves little
 base::Status withFirstDisks(const std::string& runDirectory,
                             const std::function<base::Status(const std::string&)>& use);
+base::Result<ClusterSpec> readFirstSpec(const std::string& runDirectory);  // this writes nothing
 void addFirstDiskFiles(const std::string& runDirectory, const std::string& prefix,
                        std::vector<archive::ZipSource>& sources);
 

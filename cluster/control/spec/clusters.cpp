@@ -120,28 +120,35 @@ void assignEtcdNodes(ClusterSpec& spec, const CreateOptions& options, const std:
 
 }  // namespace
 
-std::set<std::uint16_t> portsOfAllClusters() {
+std::set<std::uint16_t> portsOfAllClusters(const std::string& own) {
     std::set<std::uint16_t> ports;
     for (const std::string& name : clusterNames()) {
         const auto spec = readSpec(clusterDirectory(name));
         if (!spec) continue;
         for (const NodeSpec& node : spec->nodes) ports.insert({node.clientPort, node.peerPort, node.knownPeerPort});
+        if (name != own) {
+            for (const ClusterSpec& other : specsOfRuns(spec->directory))
+                for (const NodeSpec& node : other.nodes) ports.insert({node.clientPort, node.peerPort});
+        } else if (const auto first = readSpec(firstDisksOf(sessionDirectory(spec->directory)))) {
+            // A copy's nodes keep redirecting a former member's original port, so a new member must not get it.
+            for (const NodeSpec& node : first->nodes) ports.insert(node.knownPeerPort);
+        }
     }
     return ports;
 }
 
-base::Result<PortReservation> reservePorts(std::size_t count, std::uint64_t seed) {
+base::Result<PortReservation> reservePorts(std::size_t count, std::uint64_t seed, const std::string& own) {
     auto lock = lockCreation();
     if (!lock) return lock.error();
-    auto ports = choosePorts(count, portsOfAllClusters(), seed);
+    auto ports = choosePorts(count, portsOfAllClusters(own), seed);
     if (!ports) return ports.error();
     return PortReservation{std::move(*lock), std::move(*ports)};
 }
 
-base::Result<PortReservation> reservePort(std::uint16_t port) {
+base::Result<PortReservation> reservePort(std::uint16_t port, const std::string& own) {
     auto lock = lockCreation();
     if (!lock) return lock.error();
-    if (portsOfAllClusters().contains(port) || !portIsFree(port)) {
+    if (portsOfAllClusters(own).contains(port) || !portIsFree(port)) {
         return base::sayError(base::Errc::exists,
                               {RAFTARIUM_TEXT("Control", "port {0} is in use: choose another one"), {port}});
     }

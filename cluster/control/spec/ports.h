@@ -9,6 +9,7 @@
 
 #include <cstdint>
 #include <set>
+#include <string>
 #include <vector>
 
 namespace raftarium::control {
@@ -22,7 +23,9 @@ bool portIsFree(std::uint16_t port);
 base::Result<std::vector<std::uint16_t>> choosePorts(std::size_t count, const std::set<std::uint16_t>& taken,
                                                      std::uint64_t seed);
 
-std::set<std::uint16_t> portsOfAllClusters();  // of this user, running or not
+// Returns the ports of this user's clusters, running or not, including those that a rewind or a branch needs again. The
+// cluster named `own` may reuse its former ports, because only one of its runs is active at a time.
+std::set<std::uint16_t> portsOfAllClusters(const std::string& own = {});
 
 // Ports that no cluster of this user has, running or not. Nobody else reserves any while this exists: write them into
 // a spec meanwhile.
@@ -30,7 +33,8 @@ struct PortReservation {
     Fd lock;
     std::vector<std::uint16_t> ports;
 };
-base::Result<PortReservation> reservePorts(std::size_t count, std::uint64_t seed);  // clusters.cpp
-base::Result<PortReservation> reservePort(std::uint16_t port);  // this one; Errc::exists if it is taken
+base::Result<PortReservation> reservePorts(std::size_t count, std::uint64_t seed, const std::string& own = {});
+// Fails with Errc::exists if the port is taken.
+base::Result<PortReservation> reservePort(std::uint16_t port, const std::string& own);
 
 }  // namespace raftarium::control

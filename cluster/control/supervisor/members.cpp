@@ -84,7 +84,7 @@ base::Result<std::string> Members::add(bool learner) {
     const auto lock = lockForChange();
     const ClusterSpec before = m_table.spec();
     const std::uint32_t number = nextNumber(before);
-    auto reserved = reservePorts(2, memberId(before.token + before.instance, std::to_string(number)));
+    auto reserved = reservePorts(2, memberId(before.token + before.instance, std::to_string(number)), before.name);
     if (!reserved) return reserved.error();
     endReservationIfPausable(*reserved, m_table);
     NodeSpec node = nodeLikeOthers(before, number, reserved->ports);
@@ -185,7 +185,9 @@ base::Status Members::update(const std::string& name, std::uint16_t peerPort) {
         const auto index = m_table.find(name);
         if (!index) return index.error();
         NodeSpec node = m_table.at(*index).spec;
-        auto reserved = peerPort == 0 ? reservePorts(1, memberId(node.peerUrl(), name)) : reservePort(peerPort);
+        const std::string own = m_table.spec().name;
+        auto reserved =
+            peerPort == 0 ? reservePorts(1, memberId(node.peerUrl(), name), own) : reservePort(peerPort, own);
         if (!reserved) return reserved.error();
         endReservationIfPausable(*reserved, m_table);
         node.peerPort = reserved->ports.front();

@@ -32,7 +32,7 @@ base::Status awaitPorts(const NodeSpec& node, std::chrono::milliseconds within) 
                 return base::sayError(base::Errc::unavailable,
                                       {RAFTARIUM_TEXT("Control",
                                                       "{1} needs port {0}, but another program is using that port: "
-                                                      "stop that program, then start the node again"),
+                                                      "stop that program, then try again"),
                                        {port, node.name}});
             std::this_thread::sleep_for(std::chrono::milliseconds(10));
         }
