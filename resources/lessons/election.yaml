@@ -33,8 +33,8 @@ steps:
     wait: "role(a) == 'pre-candidate' and term(a) == old"
     hold: timers
     say:
-      en: "{a}’s timer ran out. Before it starts an election, it asks whether it could win. This poll is a pre-vote. We are holding its message."
-      zh_CN: "{a} 的计时器走完了。发起选举之前，它先问一问自己能否当选，这叫预投票（pre-vote）。我们暂扣了它的消息。"
+      en: "{a}’s timer ran out. Before it starts an election, it asks whether it could win. This poll is a pre-vote. We hold its message and all timers."
+      zh_CN: "{a} 的计时器走完了。发起选举之前，它先问一问自己能否当选，这叫预投票（pre-vote）。我们暂扣了它的消息，也停住了所有计时器。"
     term: {en: "pre-vote", zh_CN: "预投票"}
     point: ["at {a} message pre-vote-request to {b}", "node {a}"]
   - ask: {en: "{b} is going to support {a}. What will {a}’s term be when it becomes the leader?", zh_CN: "{b} 会支持 {a}。{a} 当选时，它的任期是多少？"}
