@@ -205,7 +205,8 @@ Card {
         x: root.twoRows ? Theme.gapLarge : transport.x + transport.width + Theme.gapLarge
         y: root.stacked ? root.head : Theme.gap
         width: (root.flat || root.stacked ? tail.x : root.width) - Theme.gapLarge - x
-        height: root.flat ? root.tapeHeight : root.stacked ? root.height - root.head - Theme.gap : tail.y - Theme.gap
+        height: root.flat ? root.tapeHeight : root.stacked ? root.height - root.head - Theme.gap
+                                                           : Math.min(tail.y, transport.y) - Theme.gap
         session: root.session
         thin: root.flat
     }
