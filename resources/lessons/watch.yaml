@@ -39,7 +39,7 @@ steps:
       - {value: "0"}
       - {value: "1"}
       - {value: "3"}
-      - {value: "4", right: "watchers(node, 'unsynced') >= 1", expected: true}
+      - {value: "4", right: "watchers(node, 'unsynced') >= 1 and version(node, 'x') == 4", expected: true}
     do: ["stall catch-up {node}", "at {node} watch x --from 2 as past"]
     wait: "watchers(node) >= 2"
     say:

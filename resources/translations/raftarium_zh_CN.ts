@@ -26291,6 +26291,10 @@
         <translation>你觉得呢？</translation>
     </message>
     <message>
+        <source>%1 The lesson’s numbers may no longer match the picture.</source>
+        <translation>%1课程里说的数字可能和画面对不上了。</translation>
+    </message>
+    <message>
         <source>%1 The lesson did not plan for that.</source>
         <translation>课程没有预料到这个改动：%1</translation>
     </message>

@@ -32,6 +32,36 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(m_lessons->caption(), "Two", kWithinMs);
     }
 
+    void anExtraWriteIsNamedUntilAReset() {
+        openLesson(
+            "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm, say: One}\n  - {do: [put x 1], wait: "
+            "\"value(n1, 'x') == '1'\", say: Two}\n");
+        QVERIFY(reaches(LessonPlayer::Reading));
+        m_session->actions()->put("y", "mine");
+        QTRY_VERIFY_WITH_TIMEOUT(m_lessons->outdated(), kWithinMs);
+        QVERIFY(m_lessons->canGoNext());
+        m_lessons->advance();
+        QTRY_COMPARE_WITH_TIMEOUT(m_lessons->caption(), "Two", kWithinMs);
+        QVERIFY(shown("lessonCaption").contains("You sent a request."));
+        m_lessons->restartStep();
+        QTRY_COMPARE_WITH_TIMEOUT(m_lessons->caption(), "Two", kWithinMs);
+        QVERIFY(!m_lessons->outdated() && m_lessons->hint().isEmpty());
+    }
+
+    void onlyAChangeThatMayHaveWrittenCounts() {
+        const auto counts = [](ExtraWrite::Moment whileIdle, ExtraWrite::Moment whileBusy) {
+            ExtraWrite write;
+            write.noteChange({RAFTARIUM_TEXT("Lesson", "You sent a request."), {}}, {0, 1});
+            write.update(whileIdle, true);
+            write.update(whileBusy, false);
+            write.update({60 * base::kSecond, 9}, true);  // the lesson's own writes
+            return write.found().has_value();
+        };
+        QVERIFY(counts({base::kSecond, 2}, {10 * base::kSecond, 2}));
+        QVERIFY(counts({0, 1}, {base::kSecond, 1}));
+        QVERIFY(!counts({base::kSecond, 1}, {10 * base::kSecond, 2}));
+    }
+
     void afterAKillOnlyResetOrARestartGoesOn() {
         openLesson("cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm, say: One}\n  - {say: Two}\n");
         QVERIFY(reaches(LessonPlayer::Reading));

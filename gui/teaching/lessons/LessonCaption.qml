@@ -77,8 +77,9 @@ CaptionFrame {
         }
         PushButton {
             // With a rule disabled, the student handles single messages, and may drop one that the task needs.
-            visible: root.lessons.stuck || (root.lessons.state === LessonPlayer.Task
-                                            && (root.lessons.ruleDisabled || root.lessons.disturbed))
+            visible: root.lessons.stuck || (root.lessons.outdated && !root.hasQuestion)
+                     || (root.lessons.state === LessonPlayer.Task
+                         && (root.lessons.ruleDisabled || root.lessons.disturbed))
             primary: root.lessons.stuck
             text: qsTr("Reset this step")
             hint: qsTr("Start a new cluster and replay the lesson up to this step")

@@ -21,6 +21,10 @@ constexpr int kLessonPollMs = 100;
 // A key press this soon after a change on screen was not a response to that change.
 constexpr observe::TimeNs kReactionNs = 500'000'000;
 
+ExtraWrite::Moment momentOf(const Session& session) {
+    return {session.clusterNow(), session.history().live().revision};
+}
+
 }  // namespace
 
 LessonPlayer::LessonPlayer(Session& session, Session::Clock clock, std::unique_ptr<QSettings> store, QObject* parent)
@@ -46,13 +50,13 @@ LessonPlayer::LessonPlayer(Session& session, Session::Clock clock, std::unique_p
     });
     m_session.actions()->setObjection(this, [this](const control::Action* action) {
         QString objection = whyNoAction(action);
-        if (objection.isEmpty() && m_runner && state() != Task) m_playback.disturbance = disturbanceOf(action);
+        if (objection.isEmpty() && m_runner && state() != Task) noteDisturbance(disturbanceOf(action));
         return objection;
     });
     m_session.actions()->setCommandObjection([this](const QString& line) {
         constexpr qsizetype kMaxShown = 40;
         if (m_runner && state() != Task && !lesson::isReadOnlyCommand(line.toStdString()))
-            m_playback.disturbance = {RAFTARIUM_TEXT("Lesson", "You ran “{0}”."), {line.left(kMaxShown).toStdString()}};
+            noteDisturbance({RAFTARIUM_TEXT("Lesson", "You ran “{0}”."), {line.left(kMaxShown).toStdString()}});
         return whyNoCommand(line);
     });
     m_session.selection()->setPicker(
@@ -179,10 +183,19 @@ void LessonPlayer::poll() {
     m_runner->update(m_session.history().live(), {m_clock(), m_session.clusterNow()},
                      m_playback.beside ? &m_playback.beside->history().live() : nullptr);
     followRun();
+    const lesson::Run& run = m_runner->run();
+    const bool isIdle =
+        run.phase() == Phase::caption || run.phase() == Phase::question || run.isStoppedAtAnnouncement();
+    m_playback.extraWrite.update(momentOf(m_session), isIdle);
     publish();
     if (!m_runner) return;  // a receiver closed the lesson
     m_runner->replayStep();
     if (!paused && m_playback.queue.due(m_clock())) advance();
+}
+
+void LessonPlayer::noteDisturbance(const base::Text& change) {
+    m_playback.disturbance = change;
+    m_playback.extraWrite.noteChange(change, momentOf(m_session));
 }
 
 // Brings the session up to date with the run.

@@ -14,6 +14,7 @@
 #include "gui/session/models/looks.h"
 #include "gui/session/models/session.h"
 #include "gui/teaching/lessons/caption_history.h"
+#include "gui/teaching/lessons/extra_write.h"
 #include "gui/teaching/lessons/lesson_catalog.h"
 #include "gui/teaching/lessons/lesson_runner.h"
 #include "gui/teaching/lessons/lesson_view.h"
@@ -74,7 +75,8 @@ class LessonPlayer : public QObject {
     Q_PROPERTY(QString action READ action NOTIFY navigationChanged)  // what Next does in a directed task, or empty
     Q_PROPERTY(bool stuck READ stuck NOTIFY navigationChanged)       // restartStep() is the way forward
     Q_PROPERTY(
-        bool disturbed READ disturbed NOTIFY navigationChanged)  // the user has changed the cluster outside a task
+        bool disturbed READ disturbed NOTIFY navigationChanged)       // the user has changed the cluster outside a task
+    Q_PROPERTY(bool outdated READ outdated NOTIFY navigationChanged)  // see ExtraWrite
     Q_PROPERTY(bool canGoBack READ canGoBack NOTIFY navigationChanged)
     Q_PROPERTY(bool canGoNext READ canGoNext NOTIFY navigationChanged)
     Q_PROPERTY(bool canReplay READ canReplay NOTIFY navigationChanged)
@@ -159,6 +161,7 @@ public:
     QString action() const { return m_shown.navigation.action; }
     bool stuck() const { return m_shown.navigation.stuck; }
     bool disturbed() const { return m_shown.navigation.disturbed; }
+    bool outdated() const { return m_shown.navigation.outdated; }
     bool canGoBack() const { return m_shown.navigation.canGoBack; }
     bool canGoNext() const { return m_shown.navigation.canGoNext; }
     bool canReplay() const { return m_shown.navigation.canReplay; }
@@ -220,7 +223,7 @@ private:
         struct Navigation {
             QString action;
             bool canGoBack = false, canGoNext = false, canReplay = false, confirmingSkip = false, nextQueued = false;
-            bool stuck = false, disturbed = false;
+            bool stuck = false, disturbed = false, outdated = false;
             bool operator==(const Navigation&) const = default;
         } navigation;
         qreal queueProgress = 0;
@@ -235,6 +238,7 @@ private:
         lesson::CaptionLog log;
         std::vector<observe::Caption> recorded;  // for exports
         NextQueue queue;
+        ExtraWrite extraWrite;
         State state = Closed;
         observe::TimeNs stateSinceNs = 0, captionSinceNs = 0;
         std::pair<std::size_t, Phase> position{};  // the step and phase that were handled last
@@ -253,6 +257,7 @@ private:
     void poll();
     void pollSuspended();
     void followRun();
+    void noteDisturbance(const base::Text& change);
     void beginStep();
     void addCaption();
     void saveProgress();
@@ -266,6 +271,7 @@ private:
     // These are in lesson_player_state.cpp.
     State currentState() const;
     bool isStuck() const;
+    bool isOutdated() const;
     void enter(State entered);
     std::size_t shownStep() const;
     const CaptionHistory::Moment* replayedCaption() const;  // null unless the step on screen replays another one

@@ -64,6 +64,11 @@ bool LessonPlayer::isStuck() const {
     return now == Running && m_playback.disturbance && !m_runner->run().isStoppedAtAnnouncement();
 }
 
+bool LessonPlayer::isOutdated() const {
+    const State now = m_playback.state;
+    return m_playback.extraWrite.found() && now != Finished && now != Reviewing && !m_runner->run().current().review;
+}
+
 void LessonPlayer::enter(State entered) {
     const observe::TimeNs nowNs = m_clock();
     const State previous = std::exchange(m_playback.state, entered);
@@ -114,6 +119,8 @@ LessonPlayer::Snapshot::Caption LessonPlayer::currentCaption() const {
         if (!out.waiting) out.shared = entry->text;
         for (const base::LocalizedText& term : entry->terms) out.terms.append(lessonText(term, language));
     }
+    if (const auto& write = m_playback.extraWrite.found(); write && isOutdated())
+        out.hint = tr("%1 The lesson’s numbers may no longer match the picture.").arg(say(*write));
     if (m_playback.disturbance && isStuck())
         out.hint = tr("%1 The lesson did not plan for that.").arg(say(*m_playback.disturbance));
     return out;
@@ -163,6 +170,7 @@ LessonPlayer::Snapshot LessonPlayer::snapshot() const {
     out.navigation.canGoBack = m_playback.queue.queued() || (now != Resuming && captions.canGoBack(isPrompt(now)));
     out.navigation.stuck = isStuck();
     out.navigation.disturbed = m_playback.disturbance.has_value();
+    out.navigation.outdated = isOutdated();
     out.navigation.canGoNext = (atCaption && !out.navigation.stuck) || now == Running || now == Asking || now == Task;
     out.navigation.canReplay = describedPeriod() != nullptr;
     out.navigation.confirmingSkip = m_playback.skipPromptNs.has_value();

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// ExtraWrite finds out whether the user has written to a lesson's store outside a task. Captions and hints name
+// revisions and values, so they may be wrong from then on.
+#pragma once
+
+#include "cluster/base/text.h"
+#include "cluster/observe/event.h"
+
+#include <optional>
+#include <utility>
+
+namespace raftarium::gui {
+
+class ExtraWrite {
+public:
+    struct Moment {
+        observe::TimeNs clusterNs = 0;
+        std::int64_t revision = 0;
+    };
+
+    void noteChange(base::Text change, const Moment& now) { m_latest = {std::move(change), now}; }
+
+    // While the lesson runs commands or a task, its writes look like the user's. So a change that has not had time to
+    // commit by then counts as a write.
+    void update(const Moment& now, bool isLessonIdle) {
+        constexpr observe::TimeNs kCommitNs = 3'000'000'000;
+        if (!m_latest) return;
+        const bool counts =
+            isLessonIdle ? now.revision > m_latest->at.revision : now.clusterNs - m_latest->at.clusterNs < kCommitNs;
+        if (counts) m_found = m_latest->text;
+        if (counts || !isLessonIdle) m_latest.reset();
+    }
+
+    const std::optional<base::Text>& found() const { return m_found; }  // what the user did
+
+private:
+    struct Change {
+        base::Text text;
+        Moment at;
+    };
+
+    std::optional<Change> m_latest;
+    std::optional<base::Text> m_found;
+};
+
+}  // namespace raftarium::gui
