@@ -26292,7 +26292,7 @@
     </message>
     <message>
         <source>%1 The lesson’s numbers may no longer match the picture.</source>
-        <translation>%1课程里说的数字可能和画面对不上了。</translation>
+        <translation>课程里说的数字可能和画面对不上了：%1</translation>
     </message>
     <message>
         <source>%1 The lesson did not plan for that.</source>
