@@ -83,7 +83,7 @@ Failure commandSucceeded(const Command& command) {
 Failure noSingleAnswer(std::size_t correctChoices) {
     return {correctChoices == 0
                 ? withAdvice(base::localize(RAFTARIUM_TEXT(
-                      "Course", "None of the answers to this question matches what happened in the cluster.")))
+                      "Course", "None of the answers that the lesson expected matches what happened in the cluster.")))
                 : withAdvice(base::localize(RAFTARIUM_TEXT(
                       "Course", "More than one answer to this question matches what happened in the cluster."))),
             std::to_string(correctChoices) + " choices are correct, but exactly one must be"};

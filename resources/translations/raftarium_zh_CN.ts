@@ -6151,8 +6151,8 @@
         <translation>命令“{0}”本应失败，却成功了。</translation>
     </message>
     <message>
-        <source>None of the answers to this question matches what happened in the cluster.</source>
-        <translation>这道题没有一个答案符合集群里发生的情况。</translation>
+        <source>None of the answers that the lesson expected matches what happened in the cluster.</source>
+        <translation>在课程的预设里，没有一个答案符合集群里发生的情况。</translation>
     </message>
     <message>
         <source>More than one answer to this question matches what happened in the cluster.</source>
