@@ -7,20 +7,18 @@
 #include "cluster/control/supervisor/open_cluster.h"
 #include "tests/control/patience.h"
 #include "tests/control/recorder.h"
+#include "tests/ports/occupied_port.h"
 #include "tests/runner/test_class.h"
 
 #include <QTemporaryDir>
 #include <QTest>
 
-#include <arpa/inet.h>
 #include <atomic>
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
-#include <netinet/in.h>
 #include <sstream>
-#include <sys/socket.h>
 
 using namespace raftarium;
 using namespace raftarium::control;
@@ -192,13 +190,8 @@ private slots:
 
     void aTakenPortIsNamed() {
         create(1);
-        Fd other(::socket(AF_INET, SOCK_STREAM, 0));
-        sockaddr_in address{};
-        address.sin_family = AF_INET;
-        address.sin_port = htons(m_spec.nodes[0].peerPort);
-        address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-        QCOMPARE(::bind(other.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address), 0);
-        QCOMPARE(::listen(other.get(), 1), 0);
+        Fd other = test::occupyPort(m_spec.nodes[0].peerPort);
+        QVERIFY(other);
         openCreated();
         const auto started = m_cluster->apply(StartAll{});
         QVERIFY(!started.ok());

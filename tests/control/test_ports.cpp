@@ -4,13 +4,11 @@
 // These tests check how ports are assigned to nodes, and that concurrent tests get different ones.
 #include "cluster/control/spec/ports.h"
 #include "tests/ports/free_ports.h"
+#include "tests/ports/occupied_port.h"
 #include "tests/runner/claims.h"
 #include "tests/runner/test_class.h"
 
 #include <QTest>
-
-#include <netinet/in.h>
-#include <sys/socket.h>
 
 using namespace raftarium;
 
@@ -46,12 +44,8 @@ private slots:
     void skipsAPortInUse() {
         const auto port = static_cast<std::uint16_t>(test::freePort());
         QVERIFY(control::portIsFree(port));
-        const control::Fd server(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
-        const int on = 1;
-        ::setsockopt(server.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
-        const sockaddr_in address{AF_INET, htons(port), {htonl(INADDR_LOOPBACK)}, {}};
-        QCOMPARE(::bind(server.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address), 0);
-        QCOMPARE(::listen(server.get(), 1), 0);
+        const control::Fd server = test::occupyPort(port);
+        QVERIFY(server);
         QVERIFY(!control::portIsFree(port));
     }
 

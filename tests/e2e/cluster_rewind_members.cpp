@@ -6,11 +6,10 @@
 #include "cluster/control/spec/ports.h"
 #include "cluster/control/spec/spec_file.h"
 #include "tests/e2e/rewindable_cluster.h"
+#include "tests/ports/occupied_port.h"
 #include "tests/runner/test_class.h"
 
 #include <csignal>
-#include <netinet/in.h>
-#include <sys/socket.h>
 #include <sys/wait.h>
 
 namespace cluster_rewind_members_test {
@@ -321,12 +320,8 @@ private slots:
         const std::uint16_t port = fixture.nodeOf("n3").clientPort;
         const base::Nanoseconds beforeNs = fixture.now();
         VERIFY_OK(fixture.perform(control::RemoveNode{"n3"}));
-        control::Fd server(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
-        const int on = 1;
-        ::setsockopt(server.get(), SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
-        const sockaddr_in address{AF_INET, htons(port), {htonl(INADDR_LOOPBACK)}, {}};
-        QCOMPARE(::bind(server.get(), reinterpret_cast<const sockaddr*>(&address), sizeof address), 0);
-        QCOMPARE(::listen(server.get(), 1), 0);
+        control::Fd server = test::occupyPort(port);
+        QVERIFY(server);
 
         const base::Status rewound = fixture.cluster->rewind({beforeNs});
         QVERIFY(!rewound);
