@@ -122,7 +122,8 @@ Column {
         width: root.width
         labelWidth: root.labelWidth
         visible: root.needsHistory && !root.source.offline && !root.store.task.running
-            && (root.source.remote || root.store.task.canceled || root.store.task.error.length > 0)
+            && (root.source.remote || root.store.task.canceled || root.store.task.error.length > 0
+                || root.store.revision > 0 && root.store.revision < root.store.newestRevision)
         label: qsTr("History")
 
         PushButton {
