@@ -6,6 +6,7 @@
 #include "cluster/base/clock.h"
 #include "cluster/observe/store_comparison.h"
 #include "gui/kit/theme/shape_item.h"
+#include "gui/session/models/text/say.h"
 #include "tests/observe/synthetic_cluster.h"
 
 #include <QFileInfo>
@@ -105,6 +106,13 @@ void Bench::write(const QString& key, int times, int bytes, bool numbered) {
             return true;
         },
         [](bool) {});
+}
+
+double Bench::revision() {
+    const auto response = client::EtcdClient::create(m_session->api()->clientOptions())->range("any");
+    if (response) return static_cast<double>(response->header.revision);
+    qjsEngine(this)->throwError(gui::say(response.error()));
+    return 0;
 }
 
 void Bench::holdMessage(const QString& from, const QString& to) {

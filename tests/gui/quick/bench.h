@@ -42,6 +42,8 @@ public:
     // With `numbered` each time another one: "key0", "key1" …
     Q_INVOKABLE void write(const QString& key, int times, int bytes, bool numbered = false);
     Q_INVOKABLE void lease(const QString& key, const QString& value, int seconds);  // writes it with a new lease
+    // Asks the real cluster for its revision. The session's summary comes from telemetry, so it can be behind.
+    Q_INVOKABLE double revision();
     Q_INVOKABLE void close();
     Q_INVOKABLE QString file(const QString& name) const;  // a path beside the real cluster's files
     // A message of the model cluster waits for a hand.

@@ -72,9 +72,11 @@ function beginning(item, text) {
 function reportFailure(testCase) {
     if (!testCase.qtest_results.failed)
         return
+    const texts = []
     first(top(testCase), item => {
         if (item.text && (item.lineCount !== undefined || item.activeFocus))
-            console.info(item.activeFocus ? "focused:" : "visible:", item.text)
+            texts.push(item.activeFocus ? `focused: ${item.text}` : item.text)
         return false
     })
+    console.info("visible:", texts.join(" | "))  // as one line, because logs are cut after a number of lines
 }

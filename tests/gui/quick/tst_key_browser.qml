@@ -114,7 +114,7 @@ Item {
         function test_1_putAndHistory() {
             put("app/theme", "{\"dark\": false, \"scale\": 1}")
             tryVerify(() => row("app/theme") !== null, patience, "its branch is opened")
-            const first = bench.session.summary.newestRevision
+            const first = bench.revision()
             put("app/theme", "{\"dark\": true, \"scale\": 1}")
             tryVerify(() => valueOf("app/theme").includes("true"), patience)
             click("app/theme")
@@ -299,7 +299,7 @@ Item {
                 put("room/" + i, "free")
             openBranch("room/")
             tryVerify(() => valueOf("room/3") === "free", patience)
-            const then = bench.session.summary.newestRevision
+            const then = bench.revision()
             put("room/1", "taken")
             put("room/new", "1")
             tryVerify(() => valueOf("room/1") === "taken" && row("room/new") !== null, patience)
@@ -401,7 +401,7 @@ Item {
             if (row("app/").open)
                 click("app/")
             tryVerify(() => row("app/theme") === null, patience)
-            const revision = bench.session.summary.newestRevision + 1
+            const revision = bench.revision() + 1
             bench.session.actions.put("app/deep/er", "1")
             tryVerify(() => bench.session.summary.newestRevision >= revision, patience)
             bench.session.selection.selectRevision(revision)

@@ -51,11 +51,8 @@ Item {
             tryVerify(() => bench.session.api.reachable && bench.session.summary.leaderName.length > 0, patience)
             workspace = workspaceComponent.createObject(root)
             for (const replicas of [1, 2, 3]) {
-                const before = Math.max(1, bench.session.summary.newestRevision)
                 const config = {a: 1, b: 2, c: 3, d: 4, e: 5, f: 6, replicas: replicas}
-                bench.session.actions.put("shop/config", JSON.stringify(config))
-                tryVerify(() => bench.session.summary.newestRevision > before, patience)
-                revisions.push(bench.session.summary.newestRevision)
+                revisions.push(put("shop/config", JSON.stringify(config)))
             }
         }
         function cleanupTestCase() {
@@ -82,10 +79,15 @@ Item {
             shown(reported)
             press("Close")
         }
+        // Runs an action that writes once, waits until the session knows of the write, and returns its revision.
+        function write(action) {
+            const revision = bench.revision() + 1
+            action()
+            tryCompare(bench.session.summary, "newestRevision", revision, patience)
+            return revision
+        }
         function put(key, value) {
-            const before = bench.session.summary.newestRevision
-            bench.session.actions.put(key, value)
-            tryVerify(() => bench.session.summary.newestRevision > before, patience)
+            return write(() => bench.session.actions.put(key, value))
         }
         function chooseFromMenu(branch, command) {
             const list = Find.first(workspace, item => item.model?.typed !== undefined)
@@ -156,8 +158,7 @@ Item {
 
         function test_restoreFromChanges() {
             const pane = Find.first(workspace, item => item.searchScope !== undefined)
-            put("conf/busy", "1")
-            const a = bench.session.summary.newestRevision
+            const a = put("conf/busy", "1")
             for (const key of ["conf/busy", "conf/added", "shop/config"])
                 put(key, "wrong")
             pane.takeFocus()
@@ -243,10 +244,9 @@ Item {
                     "Overwritten (1) · Skip: already the same (2)")
         }
         function test_transfer_3_restoreDeletedKeysAndARevision() {
-            const before = bench.session.summary.newestRevision
+            const before = bench.revision()
             chooseFromMenu("room/", "Delete")
-            mouseClick(Find.button(Find.popupOf(shown("Delete 3 keys?")), "Delete"))
-            tryVerify(() => bench.session.summary.newestRevision > before, patience)
+            write(() => mouseClick(Find.button(Find.popupOf(shown("Delete 3 keys?")), "Delete")))
             press("Restore…")
             confirm("Create (3)", "Restore", "Created (3)")
             put("room/1", "taken")
@@ -255,6 +255,19 @@ Item {
             press("Restore…")
             confirm("Overwrite (1) · Delete (1) · Skip: already the same (2)", "Restore",
                     "Overwritten (1) · Deleted (1) · Skip: already the same (2)")
+        }
+        function test_transfer_3_restoreSaysThatItsHistoryIsOutdated() {
+            const before = put("room/late", "1")
+            chooseFromMenu("room/", "Restore…")
+            field("scopeKey").text = "room/late"
+            tryVerify(() => Find.beginning(Find.top(root), "No deleted keys match.") !== null, patience)
+            compare(Find.button(Find.top(root), "Scan again"), null)
+            write(() => bench.session.actions.deleteKey("room/late", before))
+            shown(`Deletions after revision ${before} are not included.`)
+            press("Scan again")
+            shown("Create (1)")
+            compare(Find.button(Find.top(root), "Scan again"), null)
+            press("Cancel")
         }
         function test_transfer_4_aPausedClusterIsPreviewed() {
             bench.session.time.togglePause()
