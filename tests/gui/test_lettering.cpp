@@ -3,6 +3,8 @@
 
 // Texts that are put together from letters: they look as if painted whole, stand on whole device pixels, and keep to
 // their boxes.
+#include "cluster/base/rng.h"
+#include "gui/kit/canvas/view_metrics.h"
 #include "gui/kit/theme/glyph_sheet.h"
 #include "gui/kit/theme/shape_list.h"
 #include "tests/runner/test_class.h"
@@ -83,6 +85,23 @@ private slots:
         painter.drawText(QPointF(fit.start.x(), std::round(fit.start.y() * ratio) / ratio), fit.text);
         painter.end();
         QVERIFY2(difference(put, whole) < 0.3, qPrintable(QString::number(difference(put, whole))));
+    }
+
+    // Checksums, IDs and keys are arbitrary, so narrow letters cannot be relied on to make up for wide ones.
+    void anyTextFitsItsEstimatedWidth() {
+        if (fontOf({}).family() != "Inter") QSKIP("the estimate is made for the font Inter");
+        QStringList texts, elided;
+        for (char character = '!'; character <= '~'; ++character) texts << QString(8, QLatin1Char(character));
+        raftarium::base::Rng random(1);
+        for (int i = 0; i < 100; ++i) texts << QString::number(random.next(), 16);
+        for (const QString& text : std::as_const(texts))
+            for (const int weight : {QFont::Normal, QFont::Medium, QFont::DemiBold, QFont::Bold})
+                for (const int pixels : {15, 24, 48}) {
+                    const Lettering look{.color = {}, .pixels = pixels, .weight = weight, .isData = true};
+                    if (fitted(textOf(text, {0, 0, textWidth(text, look), 60}, look)).text != text) elided << text;
+                }
+        elided.removeDuplicates();
+        QCOMPARE(elided.join(' '), QString());
     }
 
     // Also where the drawing begins between two device pixels, and where the text runs upwards.

@@ -14,12 +14,17 @@ namespace {
 // Advance widths of Inter, as a share of the font size, rounded up within each class of characters.
 qreal asciiAdvance(char character) {
     const auto isOneOf = [character](std::string_view all) { return all.find(character) != std::string_view::npos; };
-    if (isOneOf(" iljI.,:;'!|")) return 0.29;
-    if (isOneOf("ftr()[]/\\")) return 0.39;
-    if (character == 'W') return 1.05;
-    if (isOneOf("mwM@%")) return 0.93;
+    if (isOneOf(" iljI.,:;'")) return 0.29;
+    if (isOneOf("ftr()[]/\\!|")) return 0.39;
+    if (isOneOf("W@")) return 1.05;
+    if (isOneOf("mwM%")) return 0.93;
+    if (isOneOf("CDGHNOQU")) return 0.77;
     if (character >= 'A' && character <= 'Z') return 0.72;
+    if (isOneOf("bdgpq")) return 0.63;
+    if (isOneOf("hno")) return 0.605;
     if (character >= 'a' && character <= 'z') return 0.595;
+    if (isOneOf("04")) return 0.656;
+    if (isOneOf("+<=>~")) return 0.667;
     return 0.65;
 }
 
