@@ -131,6 +131,9 @@ private slots:
             return std::ranges::find_if(frame.stacks, [](const auto& stack) { return stack.shown().entryCount > 0; });
         };
         AWAIT(append() != frame.stacks.end());
+        // The leader can report its messages before the entry that they carry.
+        const auto leaderLog = [&user] { return user.session().view().node(user.session().view().leader)->log; };
+        AWAIT(leaderLog().lastIndex > leaderLog().commitIndex);
         user.clickAt(user.stage().mapToScene(append()->rect.center()).toPoint());
         AWAIT(user.control("Deliver") != nullptr);
         const auto verifyCells = [&] {
