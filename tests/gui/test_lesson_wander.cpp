@@ -48,6 +48,22 @@ private slots:
         QVERIFY(!m_lessons->outdated() && m_lessons->hint().isEmpty());
     }
 
+    void aBlockedWriteIsNamedWhenTheLessonGoesOn() {
+        openLesson(
+            "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm, say: One}\n  - {do: [disk slow n1 24h], say: "
+            "Two}\n  - {do: [disk heal n1], wait: revision == 2, say: Three}\n");
+        QVERIFY(reaches(LessonPlayer::Reading));
+        m_lessons->advance();
+        QTRY_COMPARE_WITH_TIMEOUT(m_lessons->caption(), "Two", kWithinMs);
+        QVERIFY(reaches(LessonPlayer::Reading));
+        m_session->actions()->put("y", "mine");
+        const observe::TimeNs writtenNs = m_session->clusterNow();
+        QTRY_VERIFY_WITH_TIMEOUT(m_session->clusterNow() > writtenNs + ExtraWrite::kCommitNs, kWithinMs);
+        m_lessons->advance();
+        QTRY_COMPARE_WITH_TIMEOUT(m_lessons->caption(), "Three", kWithinMs);
+        QVERIFY(m_lessons->outdated());
+    }
+
     void onlyAChangeThatMayHaveWrittenCounts() {
         const auto counts = [](ExtraWrite::Moment whileIdle, ExtraWrite::Moment whileBusy) {
             ExtraWrite write;
@@ -59,6 +75,7 @@ private slots:
         };
         QVERIFY(counts({base::kSecond, 2}, {10 * base::kSecond, 2}));
         QVERIFY(counts({0, 1}, {base::kSecond, 1}));
+        QVERIFY(counts({base::kSecond, 1, 7}, {10 * base::kSecond, 1, 7}));
         QVERIFY(!counts({base::kSecond, 1}, {10 * base::kSecond, 2}));
     }
 

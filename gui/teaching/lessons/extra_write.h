@@ -15,20 +15,24 @@ namespace raftarium::gui {
 
 class ExtraWrite {
 public:
+    static constexpr observe::TimeNs kCommitNs = 3'000'000'000;
+
     struct Moment {
         observe::TimeNs clusterNs = 0;
         std::int64_t revision = 0;
+        std::uint64_t newestPendingWrite = 0;  // the index of an uncommitted write in some node's log, or 0
     };
 
     void noteChange(base::Text change, const Moment& now) { m_latest = {std::move(change), now}; }
 
-    // While the lesson runs commands or a task, its writes look like the user's. So a change that has not had time to
-    // commit by then counts as a write.
+    // While the lesson runs commands or a task, its writes look like the user's. So a change counts as a write if it
+    // has not had time to commit by then, or if a write has been waiting for a quorum since the change.
     void update(const Moment& now, bool isLessonIdle) {
-        constexpr observe::TimeNs kCommitNs = 3'000'000'000;
         if (!m_latest) return;
-        const bool counts =
-            isLessonIdle ? now.revision > m_latest->at.revision : now.clusterNs - m_latest->at.clusterNs < kCommitNs;
+        const Moment& then = m_latest->at;
+        const bool counts = isLessonIdle ? now.revision > then.revision
+                                         : now.clusterNs - then.clusterNs < kCommitNs ||
+                                               now.newestPendingWrite > then.newestPendingWrite;
         if (counts) m_found = m_latest->text;
         if (counts || !isLessonIdle) m_latest.reset();
     }

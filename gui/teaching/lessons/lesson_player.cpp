@@ -22,7 +22,13 @@ constexpr int kLessonPollMs = 100;
 constexpr observe::TimeNs kReactionNs = 500'000'000;
 
 ExtraWrite::Moment momentOf(const Session& session) {
-    return {session.clusterNow(), session.history().live().revision};
+    const observe::ClusterState& state = session.history().live();
+    ExtraWrite::Moment now{session.clusterNow(), state.revision};
+    for (const auto& [id, node] : state.nodes)
+        if (const observe::LogEntry* last = node.log.find(node.log.lastIndex);
+            last != nullptr && node.log.lastIndex > state.commitIndex && changesKeys(last->operation->kind))
+            now.newestPendingWrite = std::max(now.newestPendingWrite, node.log.lastIndex);
+    return now;
 }
 
 }  // namespace
