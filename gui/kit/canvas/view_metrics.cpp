@@ -11,19 +11,21 @@
 namespace raftarium::gui {
 namespace {
 
-// Advance widths of Inter, as a share of the font size, rounded up within each class of characters.
+// Advance widths of Inter 3 and 4, as a share of the font size, rounded up within each class of characters.
 qreal asciiAdvance(char character) {
     const auto isOneOf = [character](std::string_view all) { return all.find(character) != std::string_view::npos; };
-    if (isOneOf(" iljI.,:;'")) return 0.29;
-    if (isOneOf("ftr()[]/\\!|")) return 0.39;
-    if (isOneOf("W@")) return 1.05;
-    if (isOneOf("mwM%")) return 0.93;
-    if (isOneOf("CDGHNOQU")) return 0.77;
+    if (isOneOf(" iljI")) return 0.29;
+    if (isOneOf(".,:;'!")) return 0.33;
+    if (isOneOf("ft()[]/\\|")) return 0.39;
+    if (character == 'r') return 0.41;
+    if (isOneOf("W@%")) return 1.05;
+    if (isOneOf("mwM")) return 0.93;
+    if (isOneOf("ACDGHNOQUV")) return 0.77;
     if (character >= 'A' && character <= 'Z') return 0.72;
     if (isOneOf("bdgpq")) return 0.63;
-    if (isOneOf("hno")) return 0.605;
+    if (isOneOf("hnou")) return 0.605;
     if (character >= 'a' && character <= 'z') return 0.595;
-    if (isOneOf("04")) return 0.656;
+    if (isOneOf("04&")) return 0.656;
     if (isOneOf("+<=>~")) return 0.667;
     return 0.65;
 }
