@@ -101,8 +101,9 @@ inline bool says(const observe::Operation& operation, const QString& write) {
 }
 
 inline bool has(const NodeState& node, const QString& write, std::uint64_t index) {
+    static const QRegularExpression kBatch("^the batch that ends with ");
     const observe::LogEntry* entry = node.log.find(index);
-    return entry != nullptr && says(*entry->operation, write);
+    return entry != nullptr && says(*entry->operation, QString(write).remove(kBatch));
 }
 
 // Tests the node's uncommitted entries that have this write.
