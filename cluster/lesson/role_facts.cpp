@@ -45,6 +45,8 @@ bool isCalm(const ClusterState& state) {
         if (!runs(*node)) continue;
         if (node->term != leader->term || node->log.appliedIndex < leader->log.lastIndex) return false;
         if (node != leader && node->leader != leader->id) return false;
+        // The leader has appended this entry, but its own report is late.
+        if (node->log.termAt(leader->log.lastIndex + 1) == leader->term) return false;
     }
     return true;
 }

@@ -106,6 +106,18 @@ private slots:
         QVERIFY(calmWithLastEntry(observe::OperationKind::clusterVersion));
     }
 
+    void aClusterIsNotCalmWhileTheLeadersReportIsLate() {
+        const auto calmWithExtraEntryOf = [](std::uint64_t termsAgo) {
+            observe::ClusterState state = modelCluster();
+            observe::LogView& log = nodeOf(state, 2).log;
+            log.entries.clear();
+            log.entries.pushBack({.index = ++log.lastIndex, .term = nodeOf(state, 1).term - termsAgo, .operation = {}});
+            return Expression::parse("calm")->holds(state, {});
+        };
+        QVERIFY(!calmWithExtraEntryOf(0));
+        QVERIFY(calmWithExtraEntryOf(1));
+    }
+
     // One that died, stands still or lives in an older term leads nobody.
     void theLeaderIsOneThatRuns() {
         const auto leader = Expression::parse("leader");
