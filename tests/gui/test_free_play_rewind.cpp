@@ -76,7 +76,7 @@ private slots:
         QVERIFY(apply(control::SetClockSpeed{4}) && apply(control::RunClock{}));
         AWAIT(fateOfWrite(session) == observe::EntryFate::superseded);
         AWAIT_CARD("Alice", "never acknowledged");
-        QCOMPARE(workingLeader(user), rival);
+        AWAIT(workingLeader(user) == rival);
         QVERIFY(apply(control::Put{"y", "from another program"}));
 
         session.player()->seek(momentNs);

@@ -59,7 +59,8 @@ private slots:
         QCOMPARE(nodeCenters(user), withoutClients);
         QVERIFY(user.click("barWrite"));
         AWAIT_CARD("Bob", "x = 2 | done");
-        AWAIT(isSettled(user));
+        // The response can arrive before any node's report of this third write.
+        AWAIT(user.session().view().revision >= 4 && isSettled(user));
         QVERIFY(user.click("pauseButton"));
         QVERIFY2(user.stage().layout().clients.size() == 4, qPrintable(user.cards()));
 
