@@ -21,6 +21,7 @@ class FakeHost final : public ProcessHost {
 public:
     std::optional<base::Error> refuses;  // if set, launches fail with this error
     bool exitsOnSigterm = true;
+    std::function<void()> onRunning;  // if set, this is the first thing that a launched process does
 
     base::Status launch(Command command) override {
         if (refuses) return *refuses;
@@ -41,6 +42,7 @@ public:
             pid = ++m_lastPid;
             m_running[pid] = std::move(process);
         }
+        if (onRunning) onRunning();
         started(pid);
         return {};
     }

@@ -35,6 +35,15 @@ private slots:
         QCOMPARE(fixture.processes.kill("n7").error().code, base::Errc::notFound);
     }
 
+    // Observers discard a node's state when it starts, so an earlier report of the new process would be lost.
+    void startIsPublishedBeforeTheProcessCanReport() {
+        SupervisorFixture fixture(1);
+        std::string published;
+        fixture.host.onRunning = [&] { published = fixture.changes(); };
+        QVERIFY(fixture.processes.start("n1").ok());
+        QCOMPARE(published, std::string("n1 starting"));
+    }
+
     void nodeThatIgnoresSigtermIsKilled() {
         SupervisorFixture fixture(2);
         QVERIFY(fixture.processes.startAll().ok());

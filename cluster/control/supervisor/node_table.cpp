@@ -206,11 +206,15 @@ void NodeTable::setProxyReady(std::size_t index, std::uint64_t starts) {
     node.text = {RAFTARIUM_TEXT("Control", "etcd serves clients once it has reached a quorum"), {}};
 }
 
+void NodeTable::launching(std::size_t index) {
+    const MutexLock lock(m_mutex);
+    publish(m_nodes.at(index));
+}
+
 void NodeTable::started(std::size_t index, pid_t pid) {
     const MutexLock lock(m_mutex);
-    NodeEntry& node = m_nodes.at(index);
-    node.pid = pid;
-    publish(node);
+    m_nodes.at(index).pid = pid;
+    changed();
 }
 
 void NodeTable::serves(std::size_t index, std::uint64_t starts, base::Text problem) {

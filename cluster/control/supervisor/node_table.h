@@ -83,6 +83,8 @@ public:
     base::Result<NodeEntry> begin(std::size_t index);  // marks the node as starting, or explains why it cannot start
     void notStarted(std::size_t index, base::Text why);
     void setProxied(std::size_t index, std::shared_ptr<ProxiedProcess> process, std::string version);  // etcd only
+    // Publishes the start. Observers then discard the node's state, so this must precede the process's first report.
+    void launching(std::size_t index);
     void started(std::size_t index, pid_t pid);
     void setProxyReady(std::size_t index, std::uint64_t starts);
     // Marks the node as serving; `problem` describes any rejected setting. Ignored if `starts` refers to an earlier

@@ -122,6 +122,7 @@ base::Status Processes::launchProxied(std::size_t index, const NodeSpec& node, C
         m_host, [&table = m_table, index](base::Text why) { table.notStarted(index, std::move(why)); });
     adaptEtcdFlags(proxy->etcdVersion, etcd.arguments);
     m_table.setProxied(index, process, std::move(proxy->etcdVersion));
+    m_table.launching(index);
     if (auto launched = process->launchEtcd(std::move(etcd)); !launched) return notStarted(index, launched.error());
     return process->launchProxy(std::move(proxy->command), proxy->logBegin);
 }
@@ -138,6 +139,7 @@ base::Status Processes::launch(std::size_t index, const std::vector<std::string>
     if (!command) return notStarted(index, command.error());
     command->arguments.insert(command->arguments.end(), flags.begin(), flags.end());
     if (capabilitiesOf(node->spec.engine).proxied) return launchProxied(index, node->spec, std::move(*command));
+    m_table.launching(index);
     const base::Status launched = m_host.launch(std::move(*command));
     return launched ? launched : notStarted(index, launched.error());
 }
