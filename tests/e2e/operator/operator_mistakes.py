@@ -101,6 +101,8 @@ class TestMistakes(unittest.TestCase):
                 etcd.run("etcdutl", "snapshot", "restore", backup, *etcd.identity(member))
             etcd.start()
             etcd.put("c", "1")
+            for member in etcd.members:  # a put only waits for a quorum, and a read waits for that member
+                self.assertEqual(etcd.values(member)["c"], "1")
             etcd.kill()
             options = etcd.json("postmortem", "d")["options"]
             self.assertEqual(options[0]["members"], ["m2"], options)
