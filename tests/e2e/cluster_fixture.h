@@ -4,6 +4,7 @@
 // A real cluster of raftarium-node processes in a directory of its own, at etcd's pace.
 #pragma once
 
+#include "cluster/client/admin_client.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/control/controller.h"
 #include "tests/e2e/patience.h"
@@ -77,6 +78,11 @@ public:
         return static_cast<std::size_t>(std::count_if(nodes.begin(), nodes.end(), [](const auto& node) {
             return node.process == observe::ProcessState::running;
         }));
+    }
+
+    std::uint64_t waitingRequestsAt(const std::string& node) {
+        const auto state = client::ControlClient::create("unix:" + nodeOf(node).adminSocket)->state();
+        return state ? state->callsWaiting : 0;
     }
 
     std::unique_ptr<client::EtcdClient> clientOf(const std::string& node, std::int64_t timeoutMs = 5000) {

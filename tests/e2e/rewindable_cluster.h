@@ -4,7 +4,6 @@
 // A RewindableCluster runs three nodes in lockstep at the classroom pace. It stays paused, and moves only by steps.
 #pragma once
 
-#include "cluster/client/admin_client.h"
 #include "cluster/control/temporary_cluster.h"
 #include "tests/e2e/cluster_fixture.h"
 
@@ -86,11 +85,6 @@ public:
             inFlight.insert(nameOf(message.from) + ":" + std::to_string(message.key.counter));
         for (const std::string& message : inFlight) text += " " + message;
         return text + "\nfaulty links: " + std::to_string(cluster->status().faults.size());
-    }
-
-    std::uint64_t waitingRequestsAt(const std::string& node) {
-        const auto state = client::ControlClient::create("unix:" + nodeOf(node).adminSocket)->state();
-        return state ? state->callsWaiting : 0;
     }
 };
 

@@ -20,6 +20,7 @@
 #include <QStringList>
 
 #include <atomic>
+#include <map>
 #include <set>
 #include <span>
 #include <thread>
@@ -57,6 +58,7 @@ public:
     QString caption() { return captionAt(history.endNs()); }
 
     void follow() {
+        expect(cluster.await([this] { return !isClientLate(); }), "a request or its response does not arrive");
         expect(cluster.awaitAllEvents(), "the events do not arrive");
         m_completeNs = cluster.events.back().atNs;
         for (; m_taken < cluster.events.size(); ++m_taken)
@@ -156,12 +158,17 @@ public:
     }
 
     void send(const std::string& node, const control::requests::Body& body) {
-        awaitClient(cluster.send({node, body}), node);
+        using namespace control::requests;
+        const control::ClientRequest request{node, body};
+        const std::string client = cluster.send(request);
+        // A node counts only its open reads and writes. A client of a stopped node waits for the clock to reconnect.
+        if (request.is<Put, Get, Txn, Grant, Compact>() && isRunning(node)) m_clientsAt[node].push_back(client);
+        awaitClient(client, node);
     }
 
     // Sends a request as etcdctl would, unless the previous one still waits.
     void call(const std::string& node, const std::function<void(client::EtcdClient&)>& request) {
-        if (m_isCalling || cluster.observed(node).process != observe::ProcessState::running) return;
+        if (m_isCalling || !isRunning(node)) return;
         const std::size_t position = history.size();
         m_isCalling = true;
         m_threads.emplace_back([this, request, url = cluster.nodeOf(node).clientUrl()](const std::stop_token& stop) {
@@ -280,6 +287,22 @@ private:
         return all.join(',');
     }
 
+    bool isRunning(const std::string& name) {
+        const observe::NodeState* const node = cluster.state.node(cluster.nodeOf(name).id);  // null if it was removed
+        return node != nullptr && node->process == observe::ProcessState::running;
+    }
+
+    // Requests and responses travel in real time, so on a loaded machine the next Step could overtake them.
+    bool isClientLate() {
+        const auto waits = [this](const std::string& client) {
+            return cluster.phaseOf(client) == observe::ClientPhase::waiting;
+        };
+        return std::ranges::any_of(m_clientsAt, [&](const auto& entry) {
+            const auto waiting = static_cast<std::uint64_t>(std::ranges::count_if(entry.second, waits));
+            return waiting > 0 && isRunning(entry.first) && cluster.waitingRequestsAt(entry.first) < waiting;
+        });
+    }
+
     bool hasUnexplainedWait() {
         const observe::Frame frame{history, history.live(), history.endNs()};
         const auto lacksReason = [&frame](const observe::ClientStatus& client) {
@@ -351,6 +374,7 @@ private:
     std::size_t m_taken = 0;
     observe::TimeNs m_completeNs = 0;
     int m_locks = 0;
+    std::map<std::string, std::vector<std::string>> m_clientsAt;
     std::atomic<bool> m_isCalling = false;
     std::vector<std::shared_ptr<std::atomic<bool>>> m_changes;
     std::vector<std::jthread> m_threads;
