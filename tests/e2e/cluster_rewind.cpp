@@ -5,7 +5,9 @@
 #include "cluster/base/rng.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/requests/named_clients.h"
+#include "cluster/control/rewind/rewinder.h"
 #include "cluster/control/spec/paths.h"
+#include "cluster/control/supervisor/local_cluster.h"
 #include "tests/e2e/rewindable_cluster.h"
 #include "tests/runner/test_class.h"
 
@@ -37,9 +39,14 @@ private slots:
     void theMomentComesBackAndSoDoesItsBranch() {
         RewindableCluster fixture;
         QVERIFY(fixture.begin());
+        // A message is recorded only if it is sent after the recorder has connected, and reported before the kill.
+        control::Rewinder& rewinder = dynamic_cast<control::LocalCluster&>(*fixture.cluster).rewinder();
+        VERIFY_OK(rewinder.completeRecording());
+        QVERIFY(fixture.stepUntil([&] { return fixture.cluster->held()->empty(); }));
         const std::string leader = fixture.leaderAmong(fixture.up());
         QVERIFY(fixture.apply(control::CutLink{leader, fixture.others({leader}).front()}));
         QVERIFY(fixture.stepUntil([&] { return !fixture.cluster->held()->empty(); }));
+        VERIFY_OK(rewinder.completeRecording());
         const base::Nanoseconds thenNs = fixture.now();
         const std::string then = fixture.describe();
 
@@ -80,14 +87,10 @@ private slots:
         const observe::Message message = fixture.cluster->held()->front();
         const std::string sender = fixture.nameOf(message.from);
         QVERIFY(fixture.apply(control::ResolveHeld{{sender, message.key.counter, 0}, control::HeldAction::drop}));
-        // The message's kind and receiver come from the sender's telemetry, which may still be on its way.
-        std::string title;
-        const auto namesTheMessage = [&] {
-            const control::Past past = fixture.past();
-            title = control::currentRunTitle(past, past.branches.at(0)).english();
-            return title.starts_with(sender + "'s ") && title.ends_with(fixture.nameOf(message.to) + " was dropped");
-        };
-        QTRY_VERIFY2_WITH_TIMEOUT(namesTheMessage(), title.c_str(), 30'000);
+        const control::Past past = fixture.past();
+        const std::string title = control::currentRunTitle(past, past.branches.at(0)).english();
+        QVERIFY2(title.starts_with(sender + "'s ") && title.ends_with(fixture.nameOf(message.to) + " was dropped"),
+                 title.c_str());
     }
 
     void aNodeThatRunsOutOfSpaceIsNoMismatch() {
