@@ -200,8 +200,10 @@ private slots:
         const auto restore = qScopeGuard([previous] { QAccessible::installUpdateHandler(previous); });
         m_user->session().actions()->say("A notice", {}, true);
         QVERIFY(eventually([] { return announced.contains("A notice"); }));
+        m_user->run("pause");  // otherwise the next caption may replace this one before a frame shows it
+        QVERIFY(eventually([&] { return m_user->session().time()->clock()->isPaused(); }));
         m_user->run("write");
-        QVERIFY(eventually([] { return !announced.filter("Alice").isEmpty(); }));
+        QVERIFY(eventually([] { return !announced.filter("appends x").isEmpty(); }));
 #else
         QSKIP("announcements need Qt 6.8");
 #endif
