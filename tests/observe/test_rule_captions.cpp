@@ -449,6 +449,24 @@ private slots:
         }
     }
 
+    void aFollowerHasCaughtUpOnlyOnceItsOwnLogShowsIt() {
+        for (const std::uint64_t reportedIndex : {11U, 12U}) {
+            Script script;
+            const auto appendUpTo = [&script](NodeId node, std::uint64_t last) {
+                for (std::uint64_t index = 11; index <= last; ++index)
+                    script.add(node, LogAppended{{{index, 3, 0, parseOldSummary("put x = 1")}}, index, index, 3});
+            };
+            for (const NodeId node : {1, 3, 4}) appendUpTo(node, 12);
+            script.add(1, CommitAdvanced{.index = 12});
+            script.wait();
+            appendUpTo(2, reportedIndex);
+            script.wait();
+            script.add(1, ProgressChanged{{2, ProgressState::replicate, 12, 13}});
+            const std::string caption = script.caption();
+            QVERIFY2(caption.starts_with("n2 has caught up with n1") == (reportedIndex == 12), caption.c_str());
+        }
+    }
+
     void aDelayNamesTheLinkThatDiffersFromTheOthers() {
         Script script;
         script.add(0, ActionTaken{"delay n2 n4 200ms", R"({"action":"delayLink"})", "app", ActionOutcome::done, {}});

@@ -274,7 +274,8 @@ MaybeCaption describeCatchUp(const Context& context, const NodeState& node, cons
 // The follower has just received entries that were committed without it, or a snapshot.
 MaybeCaption describeCaughtUp(const Context& context, const NodeState& leader, const Progress& progress) {
     const NodeState* const peer = context.state.node(progress.peer);
-    if (!isRunning(peer) || progress.match < leader.log.commitIndex) return std::nullopt;
+    // The leader's match index can be ahead of the log that the follower has reported, which is the one on screen.
+    if (!isRunning(peer) || std::min(progress.match, peer->log.lastIndex) < leader.log.commitIndex) return std::nullopt;
     const auto last = context.earlier(peer->id, kindSet<LogAppended, SnapshotProgress>(), [](const Event& event) {
         const auto* const snapshot = std::get_if<SnapshotProgress>(&event.kind);
         return snapshot == nullptr || snapshot->phase == SnapshotPhase::installed;
