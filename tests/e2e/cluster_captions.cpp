@@ -169,9 +169,11 @@ public:
         // Without PreVote, nobody responds to a candidate that is several terms behind, so it needs more timeouts.
         problem += cluster.apply(control::SetProtocol{true, std::nullopt});
         problem += cluster.apply(control::StartAll{});
-        const auto isKnown = [](const auto& node) { return node.second.known; };
-        if (!cluster.awaitAllEvents() ||
-            !cluster.await([&] { return std::ranges::all_of(cluster.state.nodes, isKnown); }))
+        // A node can report before the supervisor has seen it serve, and until then TimeOut is rejected.
+        const auto isUp = [](const auto& node) {
+            return node.second.known && node.second.process == observe::ProcessState::running;
+        };
+        if (!cluster.awaitAllEvents() || !cluster.await([&] { return std::ranges::all_of(cluster.state.nodes, isUp); }))
             return problem + "not all nodes report";
         std::string candidate;
         std::vector<std::string> supporters;
