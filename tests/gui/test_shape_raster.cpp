@@ -3,10 +3,12 @@
 
 // These tests check that repainting only the changed tiles gives the same image as painting everything.
 #include "cluster/base/rng.h"
+#include "gui/kit/theme/shape_item.h"
 #include "gui/kit/theme/shape_raster.h"
 #include "tests/runner/test_class.h"
 
 #include <QPainter>
+#include <QQuickWindow>
 #include <QTest>
 
 #include <algorithm>
@@ -88,6 +90,22 @@ std::ptrdiff_t changedTiles(const ShapeRaster& raster) {
     return std::ranges::count_if(raster.tiles(), &ShapeRaster::Tile::changed);
 }
 
+// MarkedBand draws a black band, and above it a mark that changes one tile at a time.
+class MarkedBand : public raftarium::gui::ShapeItem {
+public:
+    using ShapeItem::ShapeItem;
+    void moveMark(qreal x) { keep(m_markX, x); }
+
+protected:
+    void draw(ShapeList& shapes) override {
+        shapes.rect({0, 10, width(), 20}, Qt::black);
+        shapes.disc({m_markX, 4}, 3, Qt::red);
+    }
+
+private:
+    qreal m_markX = 0;
+};
+
 }  // namespace raster_test
 
 class TestShapeRaster : public QObject {
@@ -112,6 +130,30 @@ private slots:
             const int difference = raster_test::maxDifference(raster_test::assembled(raster), expected);
             QVERIFY2(difference <= raster_test::kEdgeTolerance,
                      qPrintable(QStringLiteral("round %1 differs by %2").arg(round).arg(difference)));
+        }
+    }
+
+    void aChangedTileLeavesNoSeam() {
+        raftarium::base::Rng rng(11);
+        QQuickWindow window;
+        window.resize(900, 120);
+        QQuickItem parent(window.contentItem());
+        raster_test::MarkedBand band(&parent);
+        band.setSize({400, 40});
+        window.show();
+        QVERIFY(QTest::qWaitForWindowExposed(&window));
+        for (int round = 0; round < 40; ++round) {
+            const auto number = [&rng](int max) { return static_cast<qreal>(rng.below(max * 1000)) / 1000; };
+            parent.setX(number(200));
+            band.setX(number(200));
+            for (int move = 0; move < 6; ++move) {
+                band.moveMark(number(400));
+                const QImage image = window.grabWindow();
+                const QRect inside = band.mapRectToScene({2, 20, band.width() - 4, 1}).toRect();
+                for (int x = inside.left(); x <= inside.right(); ++x)
+                    QVERIFY2(qGray(image.pixel(x, inside.top())) <= 1,
+                             qPrintable(QStringLiteral("round %1 has a seam at x = %2").arg(round).arg(x)));
+            }
         }
     }
 

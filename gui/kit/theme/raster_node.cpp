@@ -63,8 +63,11 @@ private:
 
 void RasterNode::show(const ShapeList& shapes, const ShapeRevisions& revisions, const QQuickItem& item, qreal ratio) {
     const QPointF origin = item.mapToScene({}) * ratio / sceneScaleOf(item);
+    // The scene graph rounds positions to float. If a tile then starts just past a whole pixel, QPainter skips it when
+    // only its first column or row is dirty, which leaves a seam. So tiles start just before the pixel.
+    constexpr QPointF kRoundingMargin(1.0 / 256, 1.0 / 256);
     const Layer::Target target{item.window(), (item.size() * ratio).toSize().expandedTo({0, 0}), ratio,
-                               origin.toPoint() - origin};
+                               origin.toPoint() - origin - kRoundingMargin};
     if (m_texts == nullptr) appendChildNode(m_texts = new Layer);
     const auto parts = shapes.parts();
     for (; m_parts.size() > parts.size(); m_parts.pop_back()) delete m_parts.back();
