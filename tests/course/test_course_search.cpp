@@ -118,6 +118,18 @@ private slots:
         }
     }
 
+    void theCorePathCanBeListed() {
+        const std::vector<course::Item>& items = course::builtInCourse().items;
+        std::vector<std::size_t> core;
+        for (std::size_t index = 0; index < items.size(); ++index)
+            if (items[index].isCore) core.push_back(index);
+        for (const char* query : {"core path", "core lesson", "核心", "核心路线", "核心课"}) {
+            std::vector<std::size_t> found;
+            for (const course::Match& match : m_index.search(query)) found.push_back(match.item);
+            QVERIFY2(found == core, query);
+        }
+    }
+
     // The palette puts exact matches above commands, so a word in a title must not count as one.
     void aWordOfATitleIsNotExact() {
         const std::vector<course::Match> matches = m_index.search("kill");
