@@ -216,6 +216,19 @@ private slots:
         QVERIFY(!m_session->load()->running());
     }
 
+    void aClickedEntryDoesNotReplaceTheCaptionsSubject() {
+        open(
+            "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm}\n"
+            "  - {task: Write, hints: [Use put], solution: [put k 9], wait: revision > 1, say: Done, "
+            "show: {picture: disk, keys: [k]}}\n");
+        QVERIFY(reaches(LessonPlayer::Task));
+        m_session->selection()->selectEntry(1, 1);
+        QVERIFY(m_session->selection()->any());
+        m_lessons->showSolution();
+        QVERIFY(reaches(LessonPlayer::Reading));
+        QVERIFY(!m_session->selection()->any());
+    }
+
     void onlyTheMessageOnTheTasksLinkMayBeDelivered() {
         open(
             "cluster: {nodes: 3}\nsteps:\n  - {wait: calm}\n"

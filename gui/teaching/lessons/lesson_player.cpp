@@ -266,7 +266,7 @@ void LessonPlayer::addCaption() {
     const observe::TimeNs edgeNs = m_session.player()->edgeNs();
     m_playback.captions.add(run, m_playback.stepStartNs, edgeNs, m_view.disc());
     if (run.current().done) m_view.endTask(run.view());
-    if (!run.current().replay) m_view.select(run.view());
+    if (!run.current().replay) m_view.showCaption(run);
     if (m_runner->resuming()) return;
     if (m_catalog.fewerStops() && m_playback.captions.mergeWithNext(run)) {
         run.next();

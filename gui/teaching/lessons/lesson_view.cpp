@@ -28,6 +28,8 @@ bool needsMessageCards(const lesson::Run& run) {
            (run.phase() == lesson::Run::Phase::question && run.current().pick == lesson::Pick::message);
 }
 
+bool isStorageView(const observe::ViewChoice& choice) { return !observe::layersOfView(choice.view).empty(); }
+
 }  // namespace
 
 void LessonView::reset() {
@@ -44,7 +46,7 @@ void LessonView::beginStep(const lesson::View& view) {
     const bool showsMessage = std::holds_alternative<telemetry::MessageKey>(m_session.selection()->subject());
     if (showsMessage || (m_selected.entry != 0 && view.entry == 0)) m_session.selection()->clear();
     m_selected = {};
-    select(view);
+    selectIn(m_session.history().live(), view);
 }
 
 void LessonView::endTask(const lesson::View& view) {
@@ -52,7 +54,11 @@ void LessonView::endTask(const lesson::View& view) {
     beginStep(view);
 }
 
-void LessonView::select(const lesson::View& view) { selectIn(m_session.history().live(), view); }
+void LessonView::showCaption(const lesson::Run& run) {
+    // A storage view follows the selection, so an entry that the student has clicked would replace the subject.
+    if (isStorageView(run.viewChoice()) && run.view().entry == 0) m_session.selection()->clear();
+    selectIn(m_session.history().live(), run.view());
+}
 
 void LessonView::restore(observe::ViewChoice choice, const lesson::View& selection) {
     m_options = choice;
@@ -85,7 +91,6 @@ void LessonView::showOptions(observe::ViewChoice choice) {
     if (choice == m_options) return;
     if (!choice.node.empty()) m_ownNode = choice.node;
     const observe::ViewChoice previous = std::exchange(m_options, choice);
-    const auto isStorageView = [](const observe::ViewChoice& one) { return !observe::layersOfView(one.view).empty(); };
     if (!isStorageView(choice) && !isStorageView(previous) && choice.accent == previous.accent &&
         choice.targets.empty() && (choice.view == previous.view || previous.targets.empty()))
         return m_session.views()->setOptions(choice);

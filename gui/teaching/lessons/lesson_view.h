@@ -21,8 +21,8 @@ public:
     void reset();
     void endTask(const lesson::View& view);  // drops the node or the message that the student has clicked
     void beginStep(const lesson::View& view);
-    // Selects the step's node and log entry. Call it again with the caption, because the entry may be new by then.
-    void select(const lesson::View& view);
+    // Selects the step's node and log entry again, because the entry may be new by the time of the caption.
+    void showCaption(const lesson::Run& run);
     void showOptions(observe::ViewChoice choice);
     // Shows this view and selection, whatever the user has chosen. The playhead must be at their moment already.
     void restore(observe::ViewChoice choice, const lesson::View& selection);
