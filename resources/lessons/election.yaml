@@ -92,6 +92,7 @@ steps:
     hints:
       - {en: "“Time out now” isn’t enough, because the leader’s next heartbeat ends the attempt.", zh_CN: "光选“立即超时”不够：领导者的下一次心跳一到，这次尝试就结束了。"}
       - {when: "in_touch < majority", en: "A node can’t get two votes on its own. Start or resume a node, or press H to heal the links.", zh_CN: "一个节点单独凑不齐两票。请启动或解冻一个节点，或者按 H 修复链路。"}
+      - {when: "leader == ''", en: "There is no leader at the moment. Wait for an election.", zh_CN: "现在没有领导者。请等待选举。"}
       - {when: "leader == now and running < 3", en: "Losing a follower doesn’t start an election, because {now} still sends heartbeats. Bring the follower back, and try {now}.", zh_CN: "少一个跟随者不会引起选举，因为 {now} 还在发心跳。让跟随者回来，再对 {now} 试试。"}
       - {en: "What triggered the last election? Click {now}.", zh_CN: "刚才是什么让其他节点行动起来的？点击 {now}。"}
       - {en: "Choose “Kill” or “Freeze” from {now}’s menu, or “More” → “Transfer leadership” from another node’s menu.", zh_CN: "在 {now} 的菜单里选择“杀死”或“冻结”；或者在另一个节点的菜单里选择“更多”→“把领导权移交给它”。"}

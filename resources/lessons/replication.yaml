@@ -174,7 +174,7 @@ plan:
   - {minutes: 9, en: "Run the lesson. Before each reveal, have students vote, discuss for two minutes, and vote again.", zh_CN: "上这一课。先投票，讨论两分钟，再投一次，然后揭晓。"}
   - {minutes: 10, en: "Switch to the Logs view. Ask students to explain what outlined cells, filled cells and dots mean.", zh_CN: "切换到“日志”视图，请学生解释空心格、实心格和圆点各表示什么。"}
 misconceptions:
-  - wrong: {en: "An entry must reach a majority of the followers.", zh_CN: "多数跟随者要有它。"}
-    right: {en: "It must reach a majority of all voters, and the leader is one of them.", zh_CN: "是多数投票成员，领导者也算在内。"}
+  - wrong: {en: "An entry must reach a majority of the followers.", zh_CN: "条目必须到达多数跟随者。"}
+    right: {en: "It must reach a majority of all voters, and the leader is one of them.", zh_CN: "必须到达的是多数投票成员，领导者也算在内。"}
   - wrong: {en: "A write is safe as soon as the leader has it.", zh_CN: "领导者有了，写入就安全了。"}
     right: {en: "If the leader crashes at that point, the write may be lost. It is safe only once it is committed.", zh_CN: "如果领导者这时宕机，写入就可能丢失。提交之后才安全。"}
