@@ -194,7 +194,7 @@
     </message>
     <message>
         <source>Switch to the Projector theme</source>
-        <translation>切换到投影主题</translation>
+        <translation>切换到投影（浅色）主题</translation>
     </message>
     <message>
         <source>Switch to the Night theme</source>
@@ -6377,6 +6377,10 @@
     <message>
         <source>exercise</source>
         <translation>练习</translation>
+    </message>
+    <message>
+        <source>core path, core lesson</source>
+        <translation>核心路线，核心课</translation>
     </message>
     <message>
         <source>{0}.</source>
@@ -18008,7 +18012,7 @@
     </message>
     <message>
         <source>%1’s disk is frozen</source>
-        <translation>%1 的磁盘已冻结</translation>
+        <translation>%1 的磁盘卡住了</translation>
     </message>
     <message>
         <source>confirm leadership</source>
@@ -18044,7 +18048,7 @@
     </message>
     <message>
         <source>%1 disks are frozen</source>
-        <translation>%1 块磁盘已冻结</translation>
+        <translation>%1 块磁盘卡住了</translation>
     </message>
     <message>
         <source>the target did not take over</source>
@@ -24662,7 +24666,7 @@
     </message>
     <message>
         <source>{0} must fsync first, but its disk is frozen</source>
-        <translation>{0} 必须先落盘，但它的磁盘已冻结</translation>
+        <translation>{0} 必须先落盘，但它的磁盘卡住了</translation>
     </message>
     <message>
         <source>{0} must fsync first, but its disk is slow</source>
