@@ -24,7 +24,7 @@ Item {
     WatchView { id: service; session: root.session; active: root.visible }
 
     // The events get a third of the room, but shrink to a few rows to keep the streams' switches in view.
-    C.ScrollView {
+    ScrollPane {
         id: upper
 
         readonly property real usualHeight: root.height - Math.max(root.height * 0.34, 6 * streams.rowHeight)
@@ -33,11 +33,11 @@ Item {
 
         width: parent.width
         height: Math.min(facts.implicitHeight, Math.max(usualHeight, neededHeight))
-        contentWidth: availableWidth
+        contentHeight: facts.implicitHeight
 
         Column {
             id: facts
-            width: upper.availableWidth - (upper.height < implicitHeight ? Theme.gap : 0)  // for the scroll bar
+            width: upper.overflows ? upper.innerWidth : upper.width
             spacing: Theme.gapLarge
 
             NewWatch { width: parent.width; visible: root.live; watches: service.own; session: root.session }
