@@ -45,7 +45,7 @@ Column {
         height: 26 * Theme.u
         bar: root.bar
         bytes: root.view.scale
-        limit: root.view.toQuota ? 0.8 : 0
+        limit: root.view.toQuota ? root.view.quota / root.view.scale : 0
         Accessible.role: Accessible.ProgressBar
         Accessible.name: qsTr("In use: %1 of %2").arg(root.view.size(root.bar.used)).arg(root.view.size(root.view.scale))
     }
