@@ -106,7 +106,7 @@ steps:
     show: {entry: reused}
     point: ["client Bob", "checks"]
   - remember: {top: "revision(one)"}
-    ask: {en: "{one} fails too, at revision {top}. We restore the snapshot, which was saved at revision {good}. What will the revision be?", zh_CN: "{one} 也坏了，当时是修订版本 {top}。我们用修订版本 {good} 时保存的快照来恢复。之后修订版本是多少？"}
+    ask: {en: "{one} fails too, at revision {top}. We restore the snapshot, which was saved at revision {good}. What will the revision be?", zh_CN: "假设 {one} 在修订版本 {top} 时也坏了。我们用修订版本 {good} 时保存的快照来恢复。之后修订版本是多少？"}
     pick: number
     choices:
       - {value: "0", right: "revision == 0"}

@@ -104,8 +104,8 @@ review:
       - {en: "It scans every row to rebuild its index.", zh_CN: "它要扫描所有的行来重建索引。", right: true}
       - {en: "It replays every write since the first one.", zh_CN: "它要重放有史以来的每次写入。"}
     say:
-      en: "Compaction speeds up startup and shrinks the index."
-      zh_CN: "压缩之后，启动更快，索引也更小。"
+      en: "Compaction deletes old versions, which speeds up startup and shrinks the index."
+      zh_CN: "压缩（compaction）会删除旧版本，所以压缩之后启动更快，索引也更小。"
     show: {layers: ["index", "backend"], accent: "backend"}
   - ask: {en: "Who benefits from the database file being sorted by revision?", zh_CN: "文件按修订版本排序，对谁有好处？"}
     choices:

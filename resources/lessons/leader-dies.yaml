@@ -164,7 +164,7 @@ review:
       - {en: "Its writes stall until a new leader is elected.", zh_CN: "写入会停顿到选举结束。", right: true}
       - {en: "Its last acknowledged write disappears.", zh_CN: "最近得到应答的写入不见了。"}
       - {en: "Its writes go straight to a standby leader.", zh_CN: "写入立刻转给了备用领导者。", position: 2}
-    say: {en: "Acknowledged writes are safe. An unacknowledged write may still take effect, so retrying it blindly could apply it twice.", zh_CN: "得到应答的写入不会丢。没有得到应答的写入仍可能生效，所以盲目重试可能写入两次。"}
+    say: {en: "There is no standby leader. Acknowledged writes are safe. An unacknowledged write may still take effect, so retrying it blindly could apply it twice.", zh_CN: "Raft 没有备用领导者。得到应答的写入不会丢。没有得到应答的写入仍可能生效，所以盲目重试可能写入两次。"}
 plan:
   - {minutes: 3, en: "Ask the class what a new leader needs to know before it can take over.", zh_CN: "提问：继任者必须知道什么？"}
   - {minutes: 9, en: "Run the lesson. After the first reveal, ask students to explain the result.", zh_CN: "上这一课；第一次揭晓后追问为什么。"}

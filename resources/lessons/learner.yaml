@@ -137,8 +137,8 @@ review:
       - {en: "Add a new voter, then remove the failed one.", zh_CN: "先添加投票成员，再移除坏的。"}
       - {en: "Wipe the failed member, then reuse its ID.", zh_CN: "先清空坏的成员，再沿用它的 ID。", position: 2}
     say:
-      en: "Adding first would raise the quorum to three of four while only two voters work. etcd refuses that with “unhealthy cluster”."
-      zh_CN: "先添加的话，四个里要有三个同意，而能工作的只有两个。所以 etcd 会拒绝，并报错“unhealthy cluster”。"
+      en: "Adding first needs three of four while only two work, so etcd reports “unhealthy cluster”. A wiped member has forgotten its votes, so it needs a new ID."
+      zh_CN: "先添加的话，四个里要有三个同意，而能工作的只有两个。所以 etcd 会报错“unhealthy cluster”。清空的成员忘了自己投过的票，不能沿用旧 ID。"
   - ask: {en: "Can a running cluster safely change several members in one step?", zh_CN: "不停机的集群，能安全地一次变更多个成员吗？"}
     choices:
       - {en: "Yes, if the old and new majorities both agree.", zh_CN: "能，只要新旧两个多数派都同意。", right: true}

@@ -87,8 +87,8 @@ steps:
       en: "Create a key named temp that will disappear by itself."
       zh_CN: "创建一个名为 temp 的键，让它到时候自己消失。"
     hints:
-      - {when: "exists(leader, 'temp')", en: "temp has no lease, so it would stay forever. Get one with etcdctl lease grant 600, and write temp again with --lease=ID.", zh_CN: "temp 没有绑定租约，会一直留着。用 etcdctl lease grant 600 申请一个，再加上 --lease=ID 重写 temp。"}
-      - {when: "leases(leader) > 0", en: "You have a lease. Now run etcdctl put temp 1 --lease=ID, with the ID that was printed.", zh_CN: "租约有了。现在用刚才输出的 ID 执行 etcdctl put temp 1 --lease=ID。"}
+      - {when: "exists(leader, 'temp') and leases(leader) == 0", en: "temp has no lease, so it would stay forever. Get one with etcdctl lease grant 600.", zh_CN: "temp 没有绑定租约，会一直留着。请先用 etcdctl lease grant 600 申请一个。"}
+      - {when: "leases(leader) > 0", en: "You have a lease. Now run etcdctl put temp 1 --lease=ID, and replace ID with the one that was printed.", zh_CN: "租约有了。现在执行 etcdctl put temp 1 --lease=ID，把 ID 换成刚才输出的那串字符。"}
       - {en: "Start with a lease: etcdctl lease grant 600", zh_CN: "先申请一个租约：etcdctl lease grant 600"}
     solution: ["at {leader} grant 3600 as own", "attach {own} temp 1"]
     mistakes:
@@ -114,7 +114,7 @@ review:
       - {en: "Yes, it can usually renew the lease later.", zh_CN: "可以，事后通常还能补上续约。", position: 2}
     say:
       en: "A clock check isn’t enough, as the worker may be paused right after it. Fence each write: make it conditional on the create revision of the leased key."
-      zh_CN: "看时钟还不够，因为进程可能刚看完就被暂停。每次写入都要先比较绑定租约的那个键的创建修订版本（create revision），这叫做 fencing。"
+      zh_CN: "光检查租约是否到期还不够，因为进程可能刚检查完就被暂停。每次写入都要先比较绑定租约的那个键的创建修订版本（create revision），这叫做 fencing。"
     replay: 7
   - ask: {en: "Ten keys are attached to one lease. How many renewals does it take to keep them all?", zh_CN: "十个键挂在一个租约上。需要续约几次？"}
     choices:

@@ -50,7 +50,7 @@ steps:
     wait: "seen == 'a'"
     say:
       en: "The read at revision {then} returns “{seen}”. Every version of a key (v1, v2 and so on) is kept until the store is compacted."
-      zh_CN: "键的每个版本（version）都会保留到存储被压缩为止，图中记作 v1、v2。所以在修订版本 {then} 读到的是 {seen}。"
+      zh_CN: "键的每个版本（version）在图中记作 v1、v2，会一直保留，直到被压缩（compaction）删除。所以在修订版本 {then} 读到的是 {seen}。"
     term: {en: "version", zh_CN: "版本"}
     show: {layers: ["chart", "versions", "read"], accent: "read", select: "{leader}"}
     point: ["key x = a", "layer read"]

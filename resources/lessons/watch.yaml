@@ -67,8 +67,8 @@ steps:
       - "put job/1 ok"
       - "at {node} await jobs 1 as events"
     say:
-      en: "A key watcher covers a single key. The range watcher covers every key with the prefix job/, so only its client received job/1 = ok."
-      zh_CN: "单键 watcher 只监听一个键。范围 watcher 监听所有以 job/ 为前缀的键，所以只有它的客户端收到了 job/1 = ok。"
+      en: "A key watcher covers a single key. The range [job/, job0) holds every key with the prefix job/, so only the range watcher’s client received job/1 = ok."
+      zh_CN: "单键 watcher 只监听一个键。区间 [job/, job0) 包含所有以 job/ 为前缀的键，所以只有范围 watcher 的客户端收到了 job/1 = ok。"
     term: {en: "range watcher", zh_CN: "范围 watcher"}
     show: {layers: [keys], accent: keys}
     point: ["layer keys"]
@@ -189,11 +189,11 @@ steps:
       zh_CN: "让你自己的一个 watcher 报告一次变更。可以在“监听”标签页里创建它。"
     hints:
       - when: "watching('*') > 0 and revision > mark"
-        en: "Your watcher hasn’t seen a change yet. It only reports later writes to the keys that it covers, so write one of those."
-        zh_CN: "你的 watcher 还没有收到变更。它只报告此后对所监听的键的写入，请写入其中一个键。"
+        en: "Your watcher hasn’t seen a change yet. It only reports later writes to the keys that it covers, so put one of those in the Console."
+        zh_CN: "你的 watcher 还没有收到变更。它只报告此后对所监听的键的写入，请在控制台里写入其中一个键。"
       - when: "watching('*') > 0"
-        en: "Your watcher is waiting for a change. Write a key that it covers, for example with “Write” or in the Console."
-        zh_CN: "你的 watcher 正在等待变更。请写入一个它监听的键，可以点击“写入”，也可以用控制台。"
+        en: "Your watcher is waiting for a change. Open the “Console” tab, and put a key that the watcher covers."
+        zh_CN: "你的 watcher 正在等待变更。请打开“控制台”标签页，写入一个它监听的键。"
       - {en: "Enter a key or prefix in the tab’s text field, then choose “Watch”.", zh_CN: "在标签页的输入框中输入一个键或前缀，然后选择“监听”。"}
     solution: ["at n1 watch mine as mine", {until: "watchers(n1) >= 1"}, "put mine 1"]
     mistakes:
