@@ -81,8 +81,7 @@ SearchIndex::SearchIndex(const Course& course) {
                                     RAFTARIUM_TEXT("Course", "exercise"), RAFTARIUM_TEXT("Course", "puzzles")};
         const base::LocalizedText kind = base::localize(kKinds.at(static_cast<std::size_t>(item.kind)));
         entry.add(kind, entry.isLesson ? kChapterWeight : kTitleWeight);
-        if (item.isCore)
-            entry.add(base::localize(RAFTARIUM_TEXT("Course", "core path, core lesson")), kChapterWeight);
+        if (item.isCore) entry.add(base::localize(RAFTARIUM_TEXT("Course", "core path, core lesson")), kChapterWeight);
         for (const std::string& alias : item.aliases) {
             const bool isNumber = alias.find_first_not_of("0123456789.") == std::string::npos;
             entry.add(alias, isNumber ? kLabelWeight : kNameWeight);

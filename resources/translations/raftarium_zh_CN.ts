@@ -7007,8 +7007,8 @@
         <translation>没有采集到这条记录的字节。</translation>
     </message>
     <message>
-        <source>Bold bytes carry values. The CRC covers the data and continues from the previous record.</source>
-        <translation>粗体字节是字段的值。CRC 校验数据部分，并接着上一条记录的 CRC 计算。</translation>
+        <source>Bold bytes carry values. The CRC, a varint, covers the data and continues from the previous record.</source>
+        <translation>粗体字节是字段的值。CRC 按 varint 编码，校验数据部分，并接着上一条记录的 CRC 计算。</translation>
     </message>
     <message>
         <source>Request</source>
@@ -20761,8 +20761,8 @@
         <translation>空闲页：%1</translation>
     </message>
     <message>
-        <source>Compaction frees pages inside the file. Defragmentation shrinks the file.</source>
-        <translation>压缩会腾出文件内部的页，整理碎片才会缩小文件。</translation>
+        <source>Compaction frees pages inside the file. Defragmentation shrinks the file. Like the quota, these sizes leave out up to ten pages of overhead.</source>
+        <translation>压缩会腾出文件内部的页，整理碎片才会缩小文件。和配额一样，这里的大小不含至多十页的固定开销。</translation>
     </message>
     <message>
         <source>client</source>

@@ -202,7 +202,8 @@ void drawRecordPanel(const Canvas& canvas, const DiskMoment& moment, const QRect
          .node = moment.node->id,
          .subject = observe::WalRecordRef{moment.node->id, record->segment, record->offset},
          .tooltip = QCoreApplication::translate(
-             "DiskView", "Bold bytes carry values. The CRC covers the data and continues from the previous record.")});
+             "DiskView",
+             "Bold bytes carry values. The CRC, a varint, covers the data and continues from the previous record.")});
     for (const TapeItem& item : tape.items)
         if (item.record == record) markOpenedRecord(canvas, item.rect);
 }

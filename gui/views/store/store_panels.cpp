@@ -197,7 +197,9 @@ void drawSize(const Canvas& canvas, const Scene& scene, const QRectF& area) {
     canvas.addLayerLandmark("size", file);
     canvas.addHitArea({.rect = track,
                        .tooltip = QCoreApplication::translate(
-                           "StoreView", "Compaction frees pages inside the file. Defragmentation shrinks the file.")});
+                           "StoreView",
+                           "Compaction frees pages inside the file. Defragmentation shrinks the file. Like the quota, "
+                           "these sizes leave out up to ten pages of overhead.")});
 }
 
 }  // namespace raftarium::gui::storeview
