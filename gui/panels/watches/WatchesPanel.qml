@@ -24,7 +24,7 @@ Item {
     WatchView { id: service; session: root.session; active: root.visible }
 
     // The events get a third of the room, but shrink to a few rows to keep the streams' switches in view.
-    ScrollPane {
+    PanelScroll {
         id: upper
 
         readonly property real usualHeight: root.height - Math.max(root.height * 0.34, 6 * streams.rowHeight)
@@ -32,54 +32,47 @@ Item {
             : Math.min(streams.y + streams.rowsHeight, root.height - 3.5 * streams.rowHeight)
 
         width: parent.width
-        height: Math.min(facts.implicitHeight, Math.max(usualHeight, neededHeight))
-        contentHeight: facts.implicitHeight
+        height: Math.min(contentHeight, Math.max(usualHeight, neededHeight))
 
+        NewWatch { width: parent.width; visible: root.live; watches: service.own; session: root.session }
         Column {
-            id: facts
-            width: upper.overflows ? upper.innerWidth : upper.width
-            spacing: Theme.gapLarge
-
-            NewWatch { width: parent.width; visible: root.live; watches: service.own; session: root.session }
-            Column {
+            width: parent.width
+            spacing: Theme.gapSmall
+            Flow {
                 width: parent.width
                 spacing: Theme.gapSmall
-                Flow {
-                    width: parent.width
-                    spacing: Theme.gapSmall
-                    TextLabel { height: Theme.controlHeight * 0.8; text: qsTr("Watchers on"); quiet: true }
-                    Repeater {
-                        model: service.members
-                        PushButton {
-                            required property watchMemberRow row
-                            implicitHeight: Theme.controlHeight * 0.8
-                            leftPadding: 0
-                            rightPadding: 0
-                            implicitWidth: contentItem.implicitWidth + 2 * Theme.gap
-                            text: qsTr("%1: %2").arg(row.name).arg(row.watches < 0 ? "?" : row.watches)
-                            checked: row.name === service.member
-                            hint: row.watches < 0 ? "" : qsTr("%1 serves %n watches", "", row.watches).arg(row.name)
-                            onClicked: root.session.roster.select(row.name)
-                        }
+                TextLabel { height: Theme.controlHeight * 0.8; text: qsTr("Watchers on"); quiet: true }
+                Repeater {
+                    model: service.members
+                    PushButton {
+                        required property watchMemberRow row
+                        implicitHeight: Theme.controlHeight * 0.8
+                        leftPadding: 0
+                        rightPadding: 0
+                        implicitWidth: contentItem.implicitWidth + 2 * Theme.gap
+                        text: qsTr("%1: %2").arg(row.name).arg(row.watches < 0 ? "?" : row.watches)
+                        checked: row.name === service.member
+                        hint: row.watches < 0 ? "" : qsTr("%1 serves %n watches", "", row.watches).arg(row.name)
+                        onClicked: root.session.roster.select(row.name)
                     }
                 }
-                WatchPools { id: pools; width: parent.width; view: service; visible: !service.hidden }
-                TextLabel {
-                    width: parent.width
-                    visible: service.hidden
-                    text: qsTr("%1’s watchers are unknown because etcd does not report them.").arg(service.member)
-                    quiet: true
-                    wrapMode: Text.Wrap
-                    font.pixelSize: Theme.smallSize
-                }
             }
-            WatchStreams {
-                id: streams
+            WatchPools { id: pools; width: parent.width; view: service; visible: !service.hidden }
+            TextLabel {
                 width: parent.width
-                view: service
-                note: !pools.behind || service.hidden ? ""
-                    : qsTr("Events are never dropped. If a watcher falls behind, it receives the events later, in order.")
+                visible: service.hidden
+                text: qsTr("%1’s watchers are unknown because etcd does not report them.").arg(service.member)
+                quiet: true
+                wrapMode: Text.Wrap
+                font.pixelSize: Theme.smallSize
             }
+        }
+        WatchStreams {
+            id: streams
+            width: parent.width
+            view: service
+            note: !pools.behind || service.hidden ? ""
+                : qsTr("Events are never dropped. If a watcher falls behind, it receives the events later, in order.")
         }
     }
     TableHead {

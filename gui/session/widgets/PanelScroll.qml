@@ -12,7 +12,13 @@ C.ScrollView {
     default property alias parts: column.data
 
     contentWidth: availableWidth
-    rightPadding: 1  // else the frame of a button at the edge is cut
+    rightPadding: Theme.gap  // for the scroll bar
+
+    C.ScrollBar.vertical: ThinScrollBar {
+        parent: root
+        x: root.width - width + rightPadding
+        height: root.height
+    }
 
     Column {
         id: column

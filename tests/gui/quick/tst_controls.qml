@@ -6,6 +6,7 @@ import QtTest
 import Raftarium.App
 import Raftarium.Models
 import Raftarium.Theme
+import Raftarium.Widgets
 import "find.js" as Find
 
 Item {
@@ -21,6 +22,15 @@ Item {
     Component {
         id: numberComponent
         Field { validator: NumberValidator { IntValidator { bottom: 0; top: 500 } } }
+    }
+
+    Component {
+        id: panelComponent
+        PanelScroll {
+            width: 200
+            height: 100
+            Item { width: parent.width; height: 300 }
+        }
     }
 
     TestCase {
@@ -54,6 +64,16 @@ Item {
             verify(field.acceptableInput)
             field.insert(2, "x")
             compare(field.text, "42")
+        }
+
+        function test_aClippedPanelShowsItsScrollBar() {
+            const panel = createTemporaryObject(panelComponent, root)
+            const shownBar = () => Find.first(panel, item => item.minimumSize !== undefined && item.visible
+                                                             && item.size < 1 && item.contentItem.opacity > 0)
+            tryVerify(() => shownBar() !== null)
+            compare(shownBar().height, panel.height)
+            panel.height = 400
+            tryVerify(() => shownBar() === null)
         }
 
         function test_pace_data() {
