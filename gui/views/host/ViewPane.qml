@@ -77,10 +77,12 @@ ViewItem {
     }
     PushButton {
         objectName: "viewOffer"
-        visible: root.offersActions && (root.offersWatch || (root.offersWrite && !root.session.api.readOnly))
+        // A lesson says what to do, and may reject anything else.
+        visible: root.offersActions && !root.teaching
+                 && (root.offersWatch || (root.offersWrite && !root.session.api.readOnly))
         x: (root.width - width) / 2
         y: Math.min(root.offerPosition.y, root.height - height)
-        primary: !root.teaching  // a lesson highlights only the button that leads on
+        primary: true
         text: root.offersWatch ? qsTr("Start a watch") : qsTr("Write a key")
         onClicked: root.session.clients.send(root.offersWatch ? StageClients.Watch : StageClients.Write,
                                              root.session.roster.selected)
