@@ -9,7 +9,7 @@ cluster: {nodes: 1}
 steps:
   - wait: "calm"
     show: {picture: "store", layers: ["chart"], select: "n1"}
-  - first: {en: "A client writes x three times and y twice.", zh_CN: "一个客户端将写三次 x，写两次 y。"}
+  - first: {en: "A client writes x three times and y twice.", zh_CN: "接下来，一个客户端将写三次 x，写两次 y。"}
     do: ["put x a", "put y 1", "put x b", "put y 2", "put x c", "stall compaction n1"]
     wait: "calm and revision == 6"
     say:

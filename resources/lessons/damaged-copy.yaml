@@ -9,7 +9,7 @@ cluster: {nodes: 3, corrupt-check-time: 3s}
 steps:
   - wait: "calm"
     show: {disc: term}
-  - first: {en: "A client writes price = 200.", zh_CN: "一个客户端写入 price = 200。"}
+  - first: {en: "A client writes price = 200.", zh_CN: "接下来，一个客户端写入 price = 200。"}
     do: ["put price 200"]
     wait: "calm"
     say:

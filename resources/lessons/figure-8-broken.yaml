@@ -13,7 +13,7 @@ steps:
       zh_CN: "这三个节点少了一条规则，所以只要多数派有了，不论哪个任期的条目，领导者都提交。"
     header: [term, leader, commit]
     point: ["flags missing-rule"]
-  - first: {en: "A client writes x = 1 to n1. Before the entry is replicated, n3 is elected.", zh_CN: "一个客户端将在 n1 写入 x = 1。不等它传出去，n3 就会当选。"}
+  - first: {en: "A client writes x = 1 to n1. Before the entry is replicated, n3 is elected.", zh_CN: "接下来，一个客户端将在 n1 写入 x = 1。不等它传出去，n3 就会当选。"}
     do: ["play figure-8 4"]
     wait: "role(n3) == 'leader' and termat(n3, last(n1)) == 3"
     say:

@@ -8,7 +8,7 @@ cluster: {nodes: 1}
 steps:
   - wait: "calm"
     show: {picture: "store", layers: ["backend"], accent: "backend", select: "n1"}
-  - first: {en: "A client writes x = a, y = 1 and x = b.", zh_CN: "一个客户端依次写入 x = a、y = 1 和 x = b。"}
+  - first: {en: "A client writes x = a, y = 1 and x = b.", zh_CN: "接下来，一个客户端依次写入 x = a、y = 1 和 x = b。"}
     do: ["put x a", "put y 1", "put x b"]
     wait: "calm and revision == 4"
     say:
@@ -89,7 +89,7 @@ steps:
       zh_CN: "每次变更都会在后端的末尾新增一行，删除和写入相同的值也不例外。原有的行不会被覆盖。"
     show: {tab: console, layers: ["backend"], accent: "backend"}
     point: ["layer backend"]
-  - first: {en: "A client deletes y and then tries to read it.", zh_CN: "一个客户端删除 y，然后试着读取它。"}
+  - first: {en: "A client deletes y and then tries to read it.", zh_CN: "接下来，一个客户端删除 y，然后试着读取它。"}
     do: ["at n1 del y", "at n1 get y as gone"]
     wait: "gone == '' and deleted(n1, 'y') > 0"
     say:

@@ -11,7 +11,7 @@ rewindable: true
 steps:
   - wait: "calm"
     show: {disc: term}
-  - first: {en: "A client writes a = 1.", zh_CN: "一个客户端写入 a = 1。"}
+  - first: {en: "A client writes a = 1.", zh_CN: "接下来，一个客户端写入 a = 1。"}
     do: ["put a 1"]
     wait: "calm"
     say:

@@ -100,7 +100,7 @@ steps:
     within: 60s
     say:
       en: "Neither side has three voters. Any three also overlap with any two of the old three, so adding one member at a time can’t give two leaders."
-      zh_CN: "哪一边都凑不够三个。任意三个成员，和原来三个里的任意两个一定有重叠，所以一次只加一个成员，不会选出两个领导者。"
+      zh_CN: "哪一边都凑不够三个。新的多数派（四个里的三个）和旧的多数派（三个里的两个）一定有重叠，所以一次只加一个成员，不会选出两个领导者。"
     point: ["members"]
   - do: ["heal"]
     wait: "running == 4 and calm"

@@ -9,7 +9,7 @@ cluster: {nodes: 1, quota: 8388608}
 steps:
   - wait: "calm"
     show: {picture: "store", layers: ["size"], accent: "size", select: "n1"}
-  - first: {en: "A client writes 50 large keys.", zh_CN: "一个客户端写入 50 个很大的键。"}
+  - first: {en: "A client writes 50 large keys.", zh_CN: "接下来，一个客户端写入 50 个很大的键。"}
     do: ["at n1 fill data/ 50 20000"]
     wait: "calm and saved(n1) == applied(n1)"
     say:
@@ -32,7 +32,7 @@ steps:
       zh_CN: "文件达到了配额，节点于是发出 NOSPACE 告警。从现在起，整个集群都拒绝写入新数据。"
     term: {en: "alarm", zh_CN: "告警"}
     point: ["layer size", "client Alice"]
-  - first: {en: "A client tries to write one tiny key, x = 1.", zh_CN: "一个客户端试着写入一个很小的键 x = 1。"}
+  - first: {en: "A client tries to write one tiny key, x = 1.", zh_CN: "接下来，一个客户端试着写入一个很小的键 x = 1。"}
     do: [{refused: "at n1 put x 1"}, "at n1 get x --client Bob as missing"]
     wait: "not exists(n1, 'x')"
     say:

@@ -37,7 +37,7 @@ steps:
       zh_CN: "两个集群里，n2 和 n3 都选出了新领导者。n1 下了台，正在试探能否当选，但任期不变。"
     header: [term]
     point: ["node n1"]
-  - first: {en: "A client writes x = 8 to n2 in each cluster.", zh_CN: "客户端向两个集群的 n2 写入 x = 8。"}
+  - first: {en: "A client writes x = 8 to n2 in each cluster.", zh_CN: "接下来，客户端向两个集群的 n2 写入 x = 8。"}
     do: ["at n2 put x 8"]
     wait: "logs_with('put x = 8') == 2 and applied(n2) >= entry(n2, 'put x = 8') and applied(n3) >= entry(n3, 'put x = 8')"
     show: {disc: value}

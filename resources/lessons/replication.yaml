@@ -40,7 +40,7 @@ steps:
     point: ["entry put x = 1"]
   # From here on, the timers are frozen, so the nodes that hear nothing from {boss} start no election.
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)", c: "follower(3)", d: "follower(4)"}
-    first: {en: "{d} crashes and {b} freezes. A client writes x = 5, and we hold some of {boss}’s messages.", zh_CN: "{d} 宕机，{b} 冻结。一个客户端写入 x = 5，我们暂扣 {boss} 发出的部分消息。"}
+    first: {en: "{d} crashes and {b} freezes. A client writes x = 5, and we hold some of {boss}’s messages.", zh_CN: "接下来，{d} 宕机，{b} 冻结。一个客户端写入 x = 5，我们暂扣 {boss} 发出的部分消息。"}
     do:
       - "hold '*' timers"
       - "kill {d}"
@@ -102,7 +102,7 @@ steps:
       en: "{a} now knows that x = 5 is committed. Every append and heartbeat carries the leader’s commit index."
       zh_CN: "{a} 现在知道 x = 5 已经提交了。每条追加消息和心跳都带着领导者的提交索引。"
     point: ["at {a} entry put x = 5", "at {boss} message heartbeat to {a}"]
-  - first: {en: "A client reads x from {boss}.", zh_CN: "一个客户端向 {boss} 读 x。"}
+  - first: {en: "A client reads x from {boss}.", zh_CN: "接下来，一个客户端向 {boss} 读 x。"}
     do: ["at {boss} get x as seen"]
     wait: "seen == '5'"
     hold: timers

@@ -192,8 +192,8 @@ steps:
         en: "Your watcher hasn’t seen a change yet. It only reports later writes to the keys that it covers, so put one of those in the Console."
         zh_CN: "你的 watcher 还没有收到变更。它只报告此后对所监听的键的写入，请在控制台里写入其中一个键。"
       - when: "watching('*') > 0"
-        en: "Your watcher is waiting for a change. Open the “Console” tab, and put a key that the watcher covers."
-        zh_CN: "你的 watcher 正在等待变更。请打开“控制台”标签页，写入一个它监听的键。"
+        en: "Your watcher is waiting for a change. Open the “Console” tab (it may be under ▾), and put a key that the watcher covers."
+        zh_CN: "你的 watcher 正在等待变更。请打开“控制台”标签页（可能收在 ▾ 里），写入一个它监听的键。"
       - {en: "Enter a key or prefix in the tab’s text field, then choose “Watch”.", zh_CN: "在标签页的输入框中输入一个键或前缀，然后选择“监听”。"}
     solution: ["at n1 watch mine as mine", {until: "watchers(n1) >= 1"}, "put mine 1"]
     mistakes:

@@ -50,7 +50,7 @@ steps:
     show: {layers: [stores], accent: stores}
     point: ["key x = 5"]
   # The timers are held, so that the survivors elect no leader while the student kills the nodes one by one.
-  - first: {en: "A client writes a = 1.", zh_CN: "一个客户端写入 a = 1。"}
+  - first: {en: "A client writes a = 1.", zh_CN: "接下来，一个客户端写入 a = 1。"}
     do: ["at {boss} put a 1 --client Alice"]
     wait: "disks_with('put a = 1') == 3 and calm"
     hold: timers
@@ -155,8 +155,8 @@ steps:
     do: ["disk heal n1", "disk heal n2", "disk heal n3", "start"]
     wait: "running == 3 and calm and disks_with('put y = 6') == 3 and logs_with('put z = 7') == 0"
     say:
-      en: "y = 6 is now committed. Neither client got a response, so neither can tell what became of its write."
-      zh_CN: "y = 6 现在提交了。两个客户端都没有收到应答，所以都不知道自己的写入结局如何。"
+      en: "y = 6 is now committed, and a new entry took the index of z = 7. Neither client got a response, so neither can tell what became of its write."
+      zh_CN: "y = 6 现在提交了，z = 7 的索引则被新条目占用。两个客户端都没有收到应答，所以都不知道自己的写入结局如何。"
     show: {layers: ["commit"], accent: "commit"}
     point: ["entry put y = 6", "client Alice", "client Bob"]
   - remember: {last_one: "revision"}
