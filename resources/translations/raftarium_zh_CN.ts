@@ -8170,7 +8170,7 @@
     </message>
     <message>
         <source>{0} becomes leader of term {1} as soon as it has {2} of {3} votes</source>
-        <translation>{0} 获得 {3} 票中的 {2} 票，当选任期&#xa0;{1} 的领导者</translation>
+        <translation>{0} 一凑够 {3} 票中的 {2} 票，就当选任期&#xa0;{1} 的领导者</translation>
     </message>
     <message>
         <source>{0} becomes leader of term {1}</source>
