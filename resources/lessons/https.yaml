@@ -89,7 +89,7 @@ review:
       - {en: "The client rejects the certificate.", zh_CN: "客户端会拒绝这张证书。", right: true}
       - {en: "The node rejects the client’s address.", zh_CN: "节点会拒绝客户端的地址。"}
       - {en: "The client accepts the CA’s signature.", zh_CN: "客户端会因为信任 CA 而接受。", position: 1}
-    say: {en: "The address must be listed in the certificate as a subject alternative name (SAN).", zh_CN: "地址必须写在证书里，作为主题备用名称。"}
+    say: {en: "The address must be listed in the certificate as a subject alternative name (SAN).", zh_CN: "地址必须写在证书的有效地址列表里，这个列表叫做主题备用名称（SAN）。"}
   - ask: {en: "Is a single node really a cluster?", zh_CN: "单节点集群算集群吗？"}
     choices:
       - {en: "Yes, one out of one is a majority.", zh_CN: "算，总共一个，它自己就是多数派。", right: true}
