@@ -189,5 +189,5 @@ Item {
     LazyLoader { id: about; sourceComponent: AboutDialog {} }
     // qmllint enable unqualified
 
-    FocusInView { focused: root.window.activeFocusItem }
+    KeepInView { item: root.window.activeFocusItem }
 }

@@ -16,6 +16,15 @@ Column {
 
     spacing: Theme.gapLarge
 
+    // The first step is left out, because scrolling to it could hide the alarm before it has been read.
+    KeepInView {
+        id: nextStep
+        item: root.view.next === 2 ? defragmentStep : root.view.next === 3 ? disarmStep : null
+    }
+    // The result of the previous step can arrive later, and moves the next one down.
+    onYChanged: nextStep.revealLater()
+    onHeightChanged: nextStep.revealLater()
+
     Dialog {
         id: compactQuestion
         property real revision
@@ -59,6 +68,7 @@ Column {
         onChosen: { compactQuestion.revision = root.view.newest; compactQuestion.open() }
     }
     StorageStep {
+        id: defragmentStep
         width: parent.width
         number: 2
         title: qsTr("Defragment one node at a time")
@@ -93,6 +103,7 @@ Column {
         }
     }
     StorageStep {
+        id: disarmStep
         width: parent.width
         number: 3
         title: qsTr("Disarm the alarm")

@@ -54,6 +54,10 @@ Item {
             tryVerify(() => { const found = Find.button(panel, text); return found !== null && found.enabled }, patience, text)
             mouseClick(Find.button(panel, text))
         }
+        function showsWhole(panel, item) {
+            const top = item.mapToItem(panel, 0, 0).y
+            return top >= 0 && top + item.height <= panel.height
+        }
         // The button of the open question, whose title ends with a question mark.
         function agree(panel, title, text) {
             let heading = null
@@ -119,14 +123,20 @@ Item {
             tryVerify(() => Find.label(panel, "NOSPACE") !== null, patience)
             tryVerify(() => Find.label(panel, "Usage by prefix and key ↗") !== null, patience, "the link to what fills it")
             press(panel, "Compact…")
+            const fullHeight = panel.height
+            panel.height = 240  // each following step has to be scrolled into view
             agree(panel, "Compact to revision", "Compact")
             tryVerify(() => begins(panel, "in use: "), patience, "what it brought")
             tryVerify(() => Find.first(panel, item => item.clicked !== undefined && item.primary === true && String(item.text).startsWith("Defragment n1")) !== null, patience)
-            mouseClick(Find.placed(panel, item => item.clicked !== undefined && String(item.text).startsWith("Defragment n1")))
+            const defragment = () => Find.placed(panel, item => item.clicked !== undefined && String(item.text).startsWith("Defragment n1"))
+            tryVerify(() => showsWhole(panel, defragment()), patience, "the Defragment button is in view")
+            mouseClick(defragment())
             agree(panel, "Defragment n1?", "Defragment")
             tryVerify(() => begins(panel, "size: "), patience, "what it brought")
             tryVerify(() => { const disarm = Find.button(panel, "Disarm"); return disarm !== null && disarm.primary }, patience)
+            tryVerify(() => showsWhole(panel, Find.button(panel, "Disarm")), patience, "the Disarm button is in view")
             press(panel, "Disarm")
+            panel.height = fullHeight
             tryVerify(() => Find.label(panel, "NOSPACE") === null, patience)
             root.said = ""
             bench.session.actions.put("after", "1")
