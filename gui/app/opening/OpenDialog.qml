@@ -161,6 +161,7 @@ ModalPopup {
             contentHeight: root.page === OpenDialog.NewCluster ? fresh.height
                 : root.page === OpenDialog.Address ? address.height : availableHeight
             clip: true
+            C.ScrollBar.horizontal.policy: C.ScrollBar.AlwaysOff  // as in PanelScroll
 
             Item {
                 width: scroll.availableWidth

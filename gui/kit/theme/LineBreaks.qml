@@ -7,8 +7,8 @@ pragma Singleton
 import QtQuick
 
 QtObject {
-    // U+2060 after each hyphen or slash keeps a flag such as --data-dir, or a key such as worker/1, on one line.
+    // U+2060 keeps a flag such as --data-dir, a key such as worker/1, or a number such as 3.0 or 1–8 on one line.
     function keepNamesWhole(text: string): string {
-        return text.replace(/--[a-z-]+|\w\/(?=\w)/g, part => part.replace(/[-\/]/g, "$&\u2060"))
+        return text.replace(/--[a-z-]+|\w\/(?=\w)|\d[.–](?=\d)/g, part => part.replace(/[-\/.–]/g, "$&\u2060"))
     }
 }

@@ -14,6 +14,7 @@ C.ScrollView {
     contentWidth: availableWidth
     rightPadding: Theme.gap  // for the scroll bar
 
+    C.ScrollBar.horizontal.policy: C.ScrollBar.AlwaysOff  // a transparent bar would take the clicks at the bottom edge
     C.ScrollBar.vertical: ThinScrollBar {
         parent: root
         x: root.width - width + rightPadding

@@ -27,10 +27,21 @@ Item {
     Component {
         id: panelComponent
         PanelScroll {
+            id: panel
             width: 200
             height: 100
-            Item { width: parent.width; height: 300 }
+            property int clicks
+            Item {
+                width: parent.width
+                height: 300
+                TapHandler { onTapped: ++panel.clicks }
+            }
         }
+    }
+
+    Component {
+        id: wrappedComponent
+        TextEdit { wrapMode: Text.Wrap; font.family: Theme.sans; font.pixelSize: 20 }
     }
 
     TestCase {
@@ -74,6 +85,25 @@ Item {
             compare(shownBar().height, panel.height)
             panel.height = 400
             tryVerify(() => shownBar() === null)
+        }
+
+        function test_aPanelTakesClicksDownToItsEdge() {
+            const panel = createTemporaryObject(panelComponent, root)
+            waitForRendering(panel)
+            mouseClick(panel, 50, panel.height - 3)
+            compare(panel.clicks, 1)
+        }
+
+        function test_namesAndNumbersStayOnOneLine_data() {
+            return ["--data-dir", "worker/1", "3.0", "11–14"].map(name => ({tag: name}))
+        }
+        function test_namesAndNumbersStayOnOneLine(row) {
+            const before = "各行按修订版本排序：2.0、", after = "、4.0。"
+            const edit = createTemporaryObject(wrappedComponent, root, {text: LineBreaks.keepNamesWhole(before + row.tag + after)})
+            const first = LineBreaks.keepNamesWhole(before).length
+            const last = first + LineBreaks.keepNamesWhole(row.tag).length - 1
+            for (edit.width = 160; edit.width < 460; edit.width += 2)
+                compare(edit.positionToRectangle(last).y, edit.positionToRectangle(first).y, `at a width of ${edit.width}`)
         }
 
         function test_pace_data() {
