@@ -148,9 +148,10 @@ void drawSize(const Canvas& canvas, const Scene& scene, const QRectF& area) {
     const observe::BackendSaved& backend = *scene.node.storage.backend;
     const observe::BackendSizes& sizes = scene.model.sizes;
     // The scale is that of the largest file so far, so that defragmentation visibly shortens the bar. A quota that is
-    // far larger would make the bar invisible.
+    // far larger would make the bar invisible, but a small quota is always in scale, or an empty store would look full.
+    constexpr std::uint64_t kSmallQuotaBytes = 16 << 20;
     const std::uint64_t largest = std::max({sizes.largest, backend.size, std::uint64_t{1}});
-    const bool quotaFits = backend.quota > 0 && backend.quota / 20 <= largest;
+    const bool quotaFits = backend.quota > 0 && (backend.quota <= kSmallQuotaBytes || backend.quota / 20 <= largest);
     const qreal perByte =
         (area.width() - 0.2 * em) / static_cast<qreal>(std::max(largest, quotaFits ? backend.quota : 0));
     const qreal share = sizes.previousSize == 0 ? 1 : eased(canvas.animate(sizes.changedNs, 600));
@@ -192,8 +193,10 @@ void drawSize(const Canvas& canvas, const Scene& scene, const QRectF& area) {
         legend.setRight(std::min(legend.right(), std::max(x, legend.left() + textWidth(text, look))));
         legend.setRight(legend.right() - em - canvas.text(legend, {text}, look));
     }
-    canvas.text(legend, {QCoreApplication::translate("StoreView", "free pages: %1").arg(sizeText(free))},
-                leftAligned(canvas.label(palette.text)));
+    // Zero only means that the free pages fit into the overhead, which these sizes leave out.
+    if (free > 0)
+        canvas.text(legend, {QCoreApplication::translate("StoreView", "free pages: %1").arg(sizeText(free))},
+                    leftAligned(canvas.label(palette.text)));
     canvas.addLayerLandmark("size", file);
     canvas.addHitArea({.rect = track,
                        .tooltip = QCoreApplication::translate(

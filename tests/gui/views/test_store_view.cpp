@@ -319,6 +319,16 @@ private slots:
         }
     }
 
+    void anEmptyStoreShowsItsSmallQuotaAndNoFreePages() {
+        StoreScript script;
+        script.add(BackendSaved{0, 0, 20'480, 20'480, 8 * store_view_test::kMiB});
+        Stage stage(script);
+        stage.options.layers = {"size"};
+        const QStringList texts = stage.draw().texts();
+        QVERIFY(texts.contains("quota: 8.0 MiB"));
+        QCOMPARE(texts.filter("free pages"), QStringList());
+    }
+
     void aReadTakesThreeBeatsAndStaysLit() {
         Stage stage(store_view_test::sceneNamed("all"));
         for (const int elapsedMs : {200, 1000, 1400, 60'000}) {
