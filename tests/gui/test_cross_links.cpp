@@ -42,6 +42,7 @@ class TestCrossLinks : public QObject {
 private slots:
     void inARecording();
     void whatHasNoFactSaysWhy();
+    void aRemovalThatReusesAnIndexHasNoRevision();
     void onALivingCluster();
 };
 
@@ -102,6 +103,38 @@ void TestCrossLinks::whatHasNoFactSaysWhy() {
     session.selection()->selectRevision(1'000'000);
     QVERIFY(isKnown(session, RevisionChip) && !isKnown(session, EntryChip) && !session.links()->isWrite());
     QVERIFY(hintOf(session, EntryChip).contains(QStringLiteral("events")));
+}
+
+void TestCrossLinks::aRemovalThatReusesAnIndexHasNoRevision() {
+    std::vector<observe::Event> events = testing::synthesize({});
+    const auto change = std::find_if(events.rbegin(), events.rend(), [](const observe::Event& event) {
+        return std::holds_alternative<observe::KeyChanged>(event.kind);
+    });
+    QVERIFY(change != events.rend());
+    const observe::NodeId survivor = change->node;
+    const std::uint64_t index = std::get<observe::KeyChanged>(change->kind).index;
+    observe::History history;
+    history.append(events);
+    const std::uint64_t term = history.live().node(survivor)->log.termAt(index).value();
+
+    const observe::TimeNs forcedNs = events.back().atNs + 1'000'000'000;
+    const telemetry::Operation removal({.kind = telemetry::OperationKind::removeMember});
+    events.push_back({forcedNs, survivor, 0, observe::LogTruncated{index, index, term}});
+    events.push_back(
+        {forcedNs, survivor, 0, observe::LogAppended{{{index, term, 1, removal, 0, 0}}, index, index, term}});
+    events.push_back({forcedNs + 1'000'000'000, survivor, 0, observe::LogCompacted{1}});
+
+    Session session([] { return observe::TimeNs{0}; });
+    session.startReplay(QStringLiteral("forced"), events);
+    session.advance(0.016);
+    session.player()->pause();
+    session.selection()->select(observe::EntryRef{index, term});
+    for (const observe::TimeNs atNs : {forcedNs - 1, forcedNs + 1}) {
+        session.player()->seek(atNs);
+        session.advance(0.016);
+        QVERIFY(isKnown(session, EntryChip));
+        QCOMPARE(isKnown(session, RevisionChip), atNs < forcedNs);
+    }
 }
 
 // From a message to the entry it carried, its record in the file, its revision, the event of a watcher, and back: by

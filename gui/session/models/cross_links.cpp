@@ -19,6 +19,20 @@ constexpr std::size_t kAllInstants = 6;
 constexpr TimeNs kSeekAgainNs = 200'000'000, kUnderWayNs = 4'000'000'000;
 constexpr TimeNs kFlightNs = 3'000'000'000;  // a message can be chosen for so long after its end
 
+// --force-new-cluster appends its removals in the last term, so they can reuse the index and term of a lost write.
+bool namesRemovalInstead(const Subject& subject, const observe::PutTrail& write, const observe::History& history,
+                         TimeNs atNs) {
+    const auto holdsRemoval = [&write](const auto& node) {
+        const observe::LogEntry* const held = node.second.log.find(write.index);
+        return held != nullptr && held->term == write.term &&
+               held->operation->kind == telemetry::OperationKind::removeMember;
+    };
+    // The live state is checked first, because the state at `atNs` has to be replayed.
+    return std::holds_alternative<observe::EntryRef>(subject) && write.revision != 0 &&
+           std::ranges::any_of(history.live().nodes, holdsRemoval) &&
+           std::ranges::any_of(history.stateBefore(history.positionAt(atNs)).nodes, holdsRemoval);
+}
+
 }  // namespace
 
 CrossLinks::CrossLinks(const Player& player, Roster& roster, Selection& selection)
@@ -118,6 +132,7 @@ void CrossLinks::seek() {
     m_write = observe::putTrail(*m_history, subject, near);
     // An entry that was replaced stood in the log at another time than the one that took its place.
     if (!m_write && near != m_selectedNs) m_write = observe::putTrail(*m_history, subject, m_selectedNs);
+    if (m_write && namesRemovalInstead(subject, *m_write, *m_history, m_player.atNs())) m_write.reset();
 }
 
 void CrossLinks::findReportedRecord() {
@@ -138,6 +153,10 @@ void CrossLinks::find() {
 }
 
 void CrossLinks::frame() {
+    if (m_write && namesRemovalInstead(m_selection.subject(), *m_write, *m_history, m_player.atNs())) {
+        forget();
+        emit changed();
+    }
     // An entry can wait much longer for its fate than a write is followed below.
     if (const auto known = m_found && m_history ? entry() : std::nullopt) {
         if (const auto reported = reportedFate(*known); std::exchange(m_reportedFate, reported) != reported) {
