@@ -27,8 +27,9 @@ Column {
     WrappedLabel {
         text: root.endsCorePath ? qsTr("The core path ends here. “Course” shows any ★ lesson that you skipped.")
                                 : qsTr("Up next")
-        quiet: true
+        quiet: !root.endsCorePath
         font.pixelSize: Theme.smallSize
+        font.weight: root.endsCorePath ? Font.DemiBold : Font.Normal
     }
     Repeater {
         model: root.keys
