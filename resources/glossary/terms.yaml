@@ -527,8 +527,8 @@
   name: {en: "revision", zh_CN: "修订版本"}
   also: ["revisions", "create revision", "mod revision", "create_revision", "mod_revision", "MVCC"]
   says:
-    en: "A store-wide counter that increases by one for each request or transaction that changes something. The same change has the same revision on every node. Keeping old values by revision is called MVCC (multi-version concurrency control)."
-    zh_CN: "整个存储的全局计数器（revision），每个确实改变了内容的请求或事务让它加 1。同一次变更的修订版本在所有节点上都相同。按修订版本保留旧值的做法叫作 MVCC（多版本并发控制）。"
+    en: "A store-wide counter that increases by one for each request or transaction that writes or deletes a key. The same change has the same revision on every node. Keeping old values by revision is called MVCC (multi-version concurrency control)."
+    zh_CN: "整个存储的全局计数器（revision），每个写入或删除了键的请求或事务让它加 1。同一次变更的修订版本在所有节点上都相同。按修订版本保留旧值的做法叫作 MVCC（多版本并发控制）。"
   see: [sub-revision, version, log-index]
   lesson: revisions
 - id: sub-revision
@@ -770,10 +770,10 @@
   lesson: https
 - id: certificate
   name: {en: "certificate", zh_CN: "证书"}
-  also: ["certificates", "CA"]
+  also: ["certificates", "CA", "SAN"]
   says:
-    en: "A document that identifies its holder, signed by a trusted certificate authority (CA)."
-    zh_CN: "说明持有者是谁，由别人信任的机构（CA）签名。"
+    en: "A document that identifies its holder, signed by a trusted certificate authority (CA). A node’s certificate also lists the addresses that it is valid for, called subject alternative names (SANs)."
+    zh_CN: "说明持有者是谁，由别人信任的机构（CA）签名。节点的证书还列出它适用的地址，叫做主题备用名称（SAN）。"
   see: [https, private-key]
   lesson: https
 - id: private-key

@@ -25,7 +25,7 @@ steps:
     point: ["at n1 connection Alice", "at n1 flags listen-client-urls"]
   - say:
       en: "The client also verified n1’s identity. n1 presented a certificate signed by a certificate authority (CA) that the client trusts."
-      zh_CN: "客户端检查了应答的是谁：n1 出示了一张证书，由客户端信任的机构（CA）签发。"
+      zh_CN: "客户端检查了应答的是谁：n1 出示了一张证书，由客户端信任的机构（CA）签发，证书里还列有客户端所访问的地址。"
     term: {en: "certificate", zh_CN: "证书"}
     point: ["at n1 connection Alice", "certificate CA", "certificate n1"]
   - ask: {en: "n1 runs with --client-cert-auth. A client with no certificate tries to read x. What does it get?", zh_CN: "n1 启用了 --client-cert-auth。没有证书的客户端来读 x。它会得到什么？"}
