@@ -14,7 +14,7 @@ steps:
   - remember: {boss: "leader", a: "follower(1)", b: "follower(2)"}
     first:
       en: "We cut the link between {boss} and {b}. Then a client writes x = 5."
-      zh_CN: "{boss} 与 {b} 之间的链路被切断。然后一个客户端写入 x = 5。"
+      zh_CN: "接下来，我们切断 {boss} 与 {b} 之间的链路，然后一个客户端写入 x = 5。"
     do: ["hold '*' timers", "cut {boss} {b}", "at {boss} put x 5"]
     hold: timers
     wait: "entry(boss, 'put x = 5') > 0 and commit(a) >= entry(boss, 'put x = 5') and entry(b, 'put x = 5') == 0"

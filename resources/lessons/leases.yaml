@@ -73,7 +73,7 @@ steps:
       - {en: "{a}, which took the request", zh_CN: "接受请求的 {a}"}
       - {en: "Each node, by its own clock", zh_CN: "各节点按自己的时钟决定"}
       - {en: "{now}, which is the leader", zh_CN: "担任领导者的 {now}", right: true}
-    first: {en: "The worker writes worker/2 with its lease, and never renews it.", zh_CN: "工作进程写入 worker/2 并绑定租约，之后再也不续约。"}
+    first: {en: "The worker writes worker/2 with its lease, and never renews it.", zh_CN: "接下来，工作进程写入 worker/2 并绑定租约，之后再也不续约。"}
     do: ["at {a} grant 5 as short", "at {a} put worker/2 alive --lease {short}"]
     wait: "calm and leases(leader) == 0 and deleted(leader, 'worker/2') > 0"
     within: 60s

@@ -42,7 +42,7 @@ steps:
   - remember: {now: "leader"}
     first:
       en: "On the majority side, another client sends x = 8 to {now}."
-      zh_CN: "在节点多的一边，另一个客户端向 {now} 写 x = 8。"
+      zh_CN: "接下来，在节点多的一边，另一个客户端向 {now} 写 x = 8。"
     do: ["at {now} put x 8"]
     show: {disc: value}
     wait: "value(b, 'x') == '8' and value(c, 'x') == '8' and value(d, 'x') == '8' and logs_with('put x = 3') == 2 and commit(a) < entry(a, 'put x = 3')"

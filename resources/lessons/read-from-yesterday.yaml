@@ -13,7 +13,7 @@ steps:
       zh_CN: "我们关掉了一条规则：领导者应答读请求之前，本来要先向多数派确认。"
     header: [leader]
     point: ["flags missing-rule"]
-  - first: {en: "No messages reach n1. n2 is elected, and a client writes x = 1 to it.", zh_CN: "消息都到不了 n1。n2 当选，一个客户端在 n2 写入 x = 1。"}
+  - first: {en: "No messages reach n1. n2 is elected, and a client writes x = 1 to it.", zh_CN: "接下来，消息都到不了 n1。n2 将当选，一个客户端在 n2 写入 x = 1。"}
     do: ["play read-from-yesterday 8"]
     wait: "revision(n2) == 2 and role(n1) == 'leader'"
     say:

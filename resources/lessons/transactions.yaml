@@ -11,7 +11,7 @@ cluster: {nodes: 3, check-quorum: off}
 steps:
   - wait: "calm"
     show: {disc: "term"}
-  - first: {en: "There are ten tickets left. Alice and Bob both check the count.", zh_CN: "还剩十张票。Alice 和 Bob 都去查看余票。"}
+  - first: {en: "There are ten tickets left. Alice and Bob both check the count.", zh_CN: "还剩十张票。接下来，Alice 和 Bob 都去查看余票。"}
     do: ["put tickets 10", "at {leader} get tickets --client Alice as alice", "at {leader} get tickets --client Bob as bob"]
     wait: "alice == '10' and bob == '10'"
     say:

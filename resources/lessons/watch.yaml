@@ -98,7 +98,7 @@ steps:
     show: {layers: [keys], accent: keys}
     point: ["layer keys"]
   # The large values fill the connection's buffers. These 120 writes can't fill the queue, which holds 130 batches.
-  - first: {en: "We cancel the watcher of job/2. The range watcher’s client stops reading, but its keys keep changing.", zh_CN: "我们取消 job/2 的 watcher。范围 watcher 的客户端不再读取，但它监听的键还在不断变更。"}
+  - first: {en: "We cancel the watcher of job/2. The range watcher’s client stops reading, but its keys keep changing.", zh_CN: "接下来，我们取消 job/2 的 watcher。范围 watcher 的客户端将停止读取，而它监听的键会不断变更。"}
     do:
       - "at {node} cancel one"
       - "at {node} hold jobs"
@@ -112,7 +112,7 @@ steps:
       zh_CN: "慢客户端的事件积压在节点上的队列里。只要队列还有空位，它的 watcher 就留在 synced 组。"
     show: {layers: [synced, queues], accent: queues}
     point: ["layer queues"]
-  - first: {en: "The changes keep coming, until this watcher’s keys have changed 2,000 times.", zh_CN: "变更还在继续，直到这个 watcher 监听的键一共变更了 2000 次。"}
+  - first: {en: "The changes keep coming, until this watcher’s keys have changed 2,000 times.", zh_CN: "接下来变更还会继续，直到这个 watcher 监听的键一共变更了 2000 次。"}
     do:
       - "at {node} fill job/ 1877 1"
       # A node reports only a sample of a burst, so x is written after the cluster has settled.

@@ -49,7 +49,7 @@ steps:
       en: "x is {seen}. A single node keeps its data through a crash, but it can’t answer while it is down."
       zh_CN: "x 是 {seen}。单个节点宕机后数据还在，但宕机期间谁也读不到。"
     point: ["client Alice"]
-  - first: {en: "A second node joins, with its own disk.", zh_CN: "第二个节点加入，它有自己的磁盘。"}
+  - first: {en: "A second node joins, with its own disk.", zh_CN: "接下来，第二个节点加入，它有自己的磁盘。"}
     do: ["add"]
     wait: "members == 2 and running == 2 and calm and logs_with('put x = 8') == 2 and logs_with('publish n2') == 2"
     say:
