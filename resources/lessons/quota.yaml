@@ -47,7 +47,7 @@ steps:
     hints:
       - {when: "keys_under(n1, 'data/') < 50", en: "You also deleted keys under data/, which we still need. Choose “Show me” to write them again and free up the space.", zh_CN: "data/ 下的键还有用，却也被删除了。请选择“演示给我看”，重新写入它们并腾出空间。"}
       - {when: "alarms == 0", en: "You disarmed the alarm too early, and the lesson still needs it. Choose “Show me” to raise it again and free up the space.", zh_CN: "告警解除得太早了，本课还要用到它。请选择“演示给我看”，重新触发告警并腾出空间。"}
-      - {en: "The pages are free, but the file is still large. In the “Storage” tab, choose “Defragment n1”.", zh_CN: "页已经空出来了，但文件还是很大。请在“空间”标签页中选择“整理 n1 的碎片”。", when: "db_used(n1) < 2097152"}
+      - {en: "The pages are free, but the file is still large. In the “Storage” tab, click n1’s button under “Defragment one node at a time”.", zh_CN: "页已经空出来了，但文件还是很大。请在“空间”标签页中点击“逐个节点整理碎片”下面 n1 的按钮。", when: "db_used(n1) < 2097152"}
       - {en: "Deleted keys take up space until you compact. In the “Storage” tab, which may be under ▾, choose “Compact…”.", zh_CN: "删除的键在压缩之前仍然占用空间。请在“空间”标签页（可能收在 ▾ 里）中选择“压缩…”。", when: "keys_under(n1, 'more/') == 0"}
       - {when: "revision > mark", en: "The more/ folder still has keys. Select the whole folder in the “Keys” tab and delete it.", zh_CN: "more/ 文件夹里还有键。请在“键”标签页中选中整个文件夹并删除。"}
       - {en: "Select the more/ folder in the “Keys” tab to delete all its keys at once.", zh_CN: "在“键”标签页中选中 more/ 文件夹，就能一次删除其中所有的键。"}
