@@ -73,6 +73,8 @@ int main(int argc, char** argv) {
     base::Result<std::unique_ptr<vnc::VirtualDisplay>> display = std::unique_ptr<vnc::VirtualDisplay>();
     if (!onlyPrintsText && hasArgument(argc, argv, {"--browser"})) display = gui::startBrowserDisplay();
     gui::chooseRenderer();
+    // Qt 6.11's incremental garbage collector can free the properties of a live QML object. Zero collects in one step.
+    qputenv("QV4_GC_TIMELIMIT", "0");
     // Without a display Qt ends the process with its own error. Pictures and help need none.
     const bool noDisplay = displayIsMissing(argc, argv);
     if (noDisplay || onlyPrintsText || !display) qputenv("QT_QPA_PLATFORM", "offscreen");

@@ -35,6 +35,7 @@ function(raftarium_test name)
   add_test(NAME ${name} COMMAND record_time ${CMAKE_BINARY_DIR}/Testing/times.tsv ${name} ${ARG_COMMAND} COMMAND_EXPAND_LISTS)
   # Results must not depend on the user's desktop. The time zone is not UTC, so that confusing the two fails.
   set_property(TEST ${name} PROPERTY ENVIRONMENT_MODIFICATION LC_ALL=set:C.UTF-8 LANG=set:C.UTF-8 LANGUAGE=unset: TZ=set:Asia/Shanghai
+    QV4_GC_TIMELIMIT=set:0  # as gui/app/main.cpp sets it
     QT_FONT_DPI=unset: QT_QPA_PLATFORMTHEME=unset: QT_SCALE_FACTOR=unset: QT_SCREEN_SCALE_FACTORS=unset:)
   if(ARG_PROPERTIES)
     set_tests_properties(${name} PROPERTIES ${ARG_PROPERTIES})
