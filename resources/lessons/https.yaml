@@ -25,7 +25,7 @@ steps:
     point: ["at n1 connection Alice", "at n1 flags listen-client-urls"]
   - say:
       en: "The client also verified n1’s identity. n1 presented a certificate signed by a certificate authority (CA) that the client trusts."
-      zh_CN: "客户端检查了应答的是谁：n1 出示了一张证书，由客户端信任的机构（CA）签发，证书里还列有客户端所访问的地址。"
+      zh_CN: "客户端检查了应答的是谁：n1 出示了一张证书，由客户端信任的机构（CA）签发。证书里还列有 n1 的地址，图中没有画出。"
     term: {en: "certificate", zh_CN: "证书"}
     point: ["at n1 connection Alice", "certificate CA", "certificate n1"]
   - ask: {en: "n1 runs with --client-cert-auth. A client with no certificate tries to read x. What does it get?", zh_CN: "n1 启用了 --client-cert-auth。没有证书的客户端来读 x。它会得到什么？"}
@@ -65,7 +65,7 @@ steps:
       zh_CN: "通过 HTTPS 写入任意一个键。想用自己的终端，可以从“节点”标签页复制 etcdctl 需要的设置。"
     hints:
       - {when: "revision > before", en: "That was a delete. Run the command with put KEY VALUE at the end.", zh_CN: "刚才是删除。请在命令末尾写上 put KEY VALUE。"}
-      - {en: "The command passes three files, with --cacert, --cert and --key. You can also write the key from the app.", zh_CN: "这一行里有三个文件：--cacert、--cert 和 --key。在应用里写键也算。"}
+      - {en: "Your own etcdctl needs three files: --cacert, --cert and --key. You can also write the key from the app.", zh_CN: "你自己的 etcdctl 需要三个文件：--cacert、--cert 和 --key。在应用里写键也算。"}
     solution: ["at n1 put y 2"]
     mistakes:
       - ["at n1 get x as seen"]
