@@ -129,7 +129,7 @@ void TestCrossLinks::aRemovalThatReusesAnIndexHasNoRevision() {
     session.advance(0.016);
     session.player()->pause();
     session.selection()->select(observe::EntryRef{index, term});
-    for (const observe::TimeNs atNs : {forcedNs - 1, forcedNs + 1}) {
+    for (const observe::TimeNs atNs : {forcedNs - 1, forcedNs + 1, forcedNs - 1}) {
         session.player()->seek(atNs);
         session.advance(0.016);
         QVERIFY(isKnown(session, EntryChip));

@@ -20,17 +20,13 @@ constexpr TimeNs kSeekAgainNs = 200'000'000, kUnderWayNs = 4'000'000'000;
 constexpr TimeNs kFlightNs = 3'000'000'000;  // a message can be chosen for so long after its end
 
 // --force-new-cluster appends its removals in the last term, so they can reuse the index and term of a lost write.
-bool namesRemovalInstead(const Subject& subject, const observe::PutTrail& write, const observe::History& history,
-                         TimeNs atNs) {
-    const auto holdsRemoval = [&write](const auto& node) {
-        const observe::LogEntry* const held = node.second.log.find(write.index);
-        return held != nullptr && held->term == write.term &&
-               held->operation->kind == telemetry::OperationKind::removeMember;
-    };
-    // The live state is checked first, because the state at `atNs` has to be replayed.
-    return std::holds_alternative<observe::EntryRef>(subject) && write.revision != 0 &&
-           std::ranges::any_of(history.live().nodes, holdsRemoval) &&
-           std::ranges::any_of(history.stateBefore(history.positionAt(atNs)).nodes, holdsRemoval);
+bool namesRemoval(const Subject& subject, const observe::ClusterState* view) {
+    const auto* const entry = std::get_if<observe::EntryRef>(&subject);
+    return entry != nullptr && view != nullptr && std::ranges::any_of(view->nodes, [entry](const auto& node) {
+               const observe::LogEntry* const held = node.second.log.find(entry->index);
+               return held != nullptr && (entry->term == 0 || held->term == entry->term) &&
+                      held->operation->kind == telemetry::OperationKind::removeMember;
+           });
 }
 
 }  // namespace
@@ -132,7 +128,7 @@ void CrossLinks::seek() {
     m_write = observe::putTrail(*m_history, subject, near);
     // An entry that was replaced stood in the log at another time than the one that took its place.
     if (!m_write && near != m_selectedNs) m_write = observe::putTrail(*m_history, subject, m_selectedNs);
-    if (m_write && namesRemovalInstead(subject, *m_write, *m_history, m_player.atNs())) m_write.reset();
+    if (m_write && m_write->revision != 0 && m_namesRemoval) m_write.reset();
 }
 
 void CrossLinks::findReportedRecord() {
@@ -146,6 +142,7 @@ void CrossLinks::findReportedRecord() {
 void CrossLinks::find() {
     if (m_found || !m_history || !m_selection.any()) return;
     m_found = true;
+    m_namesRemoval = namesRemoval(m_selection.subject(), m_view);
     findReportedRecord();
     seek();
     if (const auto known = entry()) m_reportedFate = reportedFate(*known);
@@ -153,7 +150,8 @@ void CrossLinks::find() {
 }
 
 void CrossLinks::frame() {
-    if (m_write && namesRemovalInstead(m_selection.subject(), *m_write, *m_history, m_player.atNs())) {
+    if (m_found && (!m_write || m_write->revision != 0) &&
+        m_namesRemoval != namesRemoval(m_selection.subject(), m_view)) {
         forget();
         emit changed();
     }

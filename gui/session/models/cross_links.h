@@ -62,6 +62,7 @@ public:
     void frame();                                      // what was under way may have gone on
     void filesChanged();                               // other files were opened offline
     void retranslate() { emit changed(); }
+    void setView(const observe::ClusterState* view) { m_view = view; }  // the state at the playhead, or null
 
     const std::optional<observe::PutTrail>& write();  // nullopt: the selection belongs to none that is known
     bool isWrite() { return write().has_value(); }
@@ -140,11 +141,13 @@ private:
     Roster& m_roster;
     Selection& m_selection;
     const observe::History* m_history = nullptr;
+    const observe::ClusterState* m_view = nullptr;
     observe::WriteTimes m_times;
     observe::TimeNs m_selectedNs = 0;  // the playhead then
 
     bool m_found = false;            // the next are those of the selection
     observe::TimeNs m_soughtNs = 0;  // the end of the history then
+    bool m_namesRemoval = false;     // at the playhead, the selected entry removes a member
     std::optional<observe::PutTrail> m_write;
     std::optional<observe::WalRecordRef> m_record;            // as the file has it
     std::optional<observe::EntryRef> m_recordEntry;           // what the selected record holds

@@ -103,6 +103,7 @@ void Session::clearHistory() {
     m_readShare = 1;
     m_view = &m_nothing;
     m_clients.setView(nullptr);
+    m_links.setView(nullptr);
     m_roster.clear();
     observe::HistoryOptions options;
     options.folder = m_historyFolder;
@@ -407,6 +408,7 @@ bool Session::refresh(qreal seconds, bool eventsCame) {
     const bool moved = m_player.advance(seconds, m_beginNs, m_edgeNs);
     const observe::ClusterState* before = std::exchange(m_view, &m_history->show(m_player.atNs()));
     m_clients.setView(m_view);
+    m_links.setView(m_view);
     const std::size_t position = m_history->positionAt(m_player.atNs());
     // What came may have happened before the playhead.
     const bool differs = position != m_viewPosition || (eventsCame && m_player.following());
