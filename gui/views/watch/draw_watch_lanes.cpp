@@ -65,12 +65,14 @@ std::optional<std::vector<std::int64_t>> watchedRevisions(const Scene& scene, co
     return revisions;
 }
 
-// If a fold's revisions are too many or were not all recorded, its dots only hint at how many events there are.
+// If a fold's revisions are too many or were not all recorded, its dots stand for the events that must lie in it. These
+// are placed exactly if their revisions are `known`, and are spread evenly if there are more.
 void drawFoldDots(const Painter& painter, const Layout& layout, const Row& row, const Column& column) {
     const Lane& lane = *row.lane;
     const observe::TrackedWatcher& tracked = *lane.tracked;
     const qreal pitch = 0.75 * row.size;
-    const auto spread = [&](std::int64_t first, std::int64_t last, qreal events, bool sent) {
+    const auto spread = [&](std::int64_t first, std::int64_t last, std::vector<std::int64_t> known, qreal events,
+                            bool sent) {
         const qreal left = layout.xOf(first);
         const qreal width = (last == column.last ? column.right : layout.xOf(last + 1)) - left;
         const auto drawDot = [&](qreal share) {
@@ -78,9 +80,12 @@ void drawFoldDots(const Painter& painter, const Layout& layout, const Row& row, 
                         sent ? painter.palette.dim : painter.palette.text);
         };
         const qreal capacity = std::max(1.0, width / pitch);
-        const auto revisions = watchedRevisions(painter.scene, lane, first, last);
-        if (revisions && static_cast<qreal>(revisions->size()) <= 2 * capacity) {
-            for (const std::int64_t revision : *revisions)
+        if (auto recorded = watchedRevisions(painter.scene, lane, first, last)) {
+            known = std::move(*recorded);
+            events = static_cast<qreal>(known.size());
+        }
+        if (events <= std::min(static_cast<qreal>(known.size()), 2 * capacity)) {
+            for (const std::int64_t revision : known)
                 drawDot((static_cast<qreal>(revision - first) + 0.5) / static_cast<qreal>(last - first + 1));
             return;
         }
@@ -91,8 +96,12 @@ void drawFoldDots(const Painter& painter, const Layout& layout, const Row& row, 
     const std::int64_t first = std::max(column.first, tracked.firstSentRevision);
     const std::int64_t last = std::min({column.last, lastSent, std::max(lane.cursor, column.first) - 1});
     if (tracked.sentEvents > 0 && first <= last) {
-        const qreal span = static_cast<qreal>(lastSent) - static_cast<qreal>(tracked.firstSentRevision) + 1;
-        spread(first, last, static_cast<qreal>(tracked.sentEvents) * static_cast<qreal>(last - first + 1) / span, true);
+        std::vector<std::int64_t> ends;
+        if (first == tracked.firstSentRevision) ends.push_back(first);
+        if (last == lastSent) ends.push_back(last);
+        const qreal revisionsOutside = static_cast<qreal>(lastSent) - static_cast<qreal>(tracked.firstSentRevision) -
+                                       static_cast<qreal>(last - first);
+        spread(first, last, ends, static_cast<qreal>(tracked.sentEvents) - revisionsOutside, true);
     }
     if (lane.cursor > column.last || lane.group == kCanceled) return;
     qreal pending = 0;
@@ -101,7 +110,7 @@ void drawFoldDots(const Painter& painter, const Layout& layout, const Row& row, 
             observe::isWatched(*lane.watcher, std::string(change.key.view())))
             ++pending;
     }
-    spread(std::max(lane.cursor, column.first), column.last, pending, false);
+    spread(std::max(lane.cursor, column.first), column.last, {}, pending, false);
 }
 
 void drawRevisionDot(const Painter& painter, const Row& row, const Column& column, qreal cursorX) {

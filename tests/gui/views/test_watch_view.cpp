@@ -200,6 +200,21 @@ DrawnView draw(WatchScript& script, const gui::ViewOptions& options, QSizeF size
     return {*gui::makeWatchView(), input};
 }
 
+// Counts the dots for sent events above the victim group.
+int syncedDotsBetween(const DrawnView& drawn, qreal left, qreal right) {
+    qreal bottom = 0;
+    for (const gui::LetteredText& text : drawn.shapes().texts())
+        if (text.text == "Victim") bottom = text.box.top();
+    const QRectF area(QPointF(left, 0), QPointF(right, bottom));
+    int dots = 0;
+    for (const gui::ShapeList::Part& part : drawn.shapes().parts())
+        for (const gui::ShapeList::Shape& shape : part.shapes)
+            if (shape.kind == gui::ShapeList::Kind::disc && shape.color == gui::Palette::night().dim &&
+                area.contains(shape.centre))
+                ++dots;
+    return dots;
+}
+
 }  // namespace watch_view_test
 
 class TestWatchStage : public QObject {
@@ -257,6 +272,31 @@ private slots:
         };
         QVERIFY(imageOf({"a", "a", "b", "a"}) != imageOf({"a", "b", "a", "a"}));
         QVERIFY(imageOf({"a", "a", "b", "a"}) == imageOf({"a", "a", "c", "a"}));
+    }
+
+    void aFoldWithoutAWatchedChangeHasNoSentDot() {
+        for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+            base::Rng rng(seed);
+            WatchScript script;
+            const auto write = [&](const char* key, std::uint64_t least, std::uint64_t spread) {
+                for (std::uint64_t left = least + rng.next() % spread; left > 0; --left) script.put(key, "1");
+            };
+            script.watch(1, "a");
+            script.watch(2, "b");
+            write("a", 1, 20);
+            write("c", 40, 200);
+            script.block(2, "b");  // its cursor starts the second fold
+            write("c", 40, 200);
+            script.put("a", "2");
+            const DrawnView drawn =
+                watch_view_test::draw(script, watch_view_test::showing({"stream", "synced", "victim"}, ""));
+            QList<QRectF> folds;
+            for (const gui::HitArea& area : drawn.output().hitAreas)
+                if (area.fold == "watch/revisions") folds.append(area.rect);
+            QCOMPARE(folds.size(), 2);
+            QVERIFY(watch_view_test::syncedDotsBetween(drawn, 0, folds[1].left()) > 0);
+            QCOMPARE(watch_view_test::syncedDotsBetween(drawn, folds[1].left(), folds[1].right()), 0);
+        }
     }
 
     void anOpenQuestionHidesEmptyGroups() {
