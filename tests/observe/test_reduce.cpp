@@ -4,6 +4,7 @@
 // The reducer, kind by kind, and on anything.
 #include "cluster/observe/cluster_state.h"
 #include "cluster/observe/history.h"
+#include "cluster/observe/members_revision.h"
 #include "cluster/telemetry/old_summaries.h"
 #include "cluster/telemetry/operation_text.h"
 #include "tests/observe/random_telemetry.h"
@@ -39,6 +40,7 @@ private slots:
     void termForgetsTheVote();
     void aRejectedVoteRequestIsKept();
     void membersComeAndLeave();
+    void theRevisionOfTheMembersLacksLostWrites();
     void process();
     void log();
     void logGapsAndBounds();
@@ -168,6 +170,26 @@ void TestReduce::membersComeAndLeave() {
     QVERIFY(!feed.state.nodes.at(5).left);
     feed(ProcessChanged{ProcessState::starting, "n5", 0, 0, ""}, 6);
     QVERIFY(feed.state.nodes.at(5).left && !feed.state.nodes.at(6).left);
+}
+
+void TestReduce::theRevisionOfTheMembersLacksLostWrites() {
+    Feeder feed;
+    const auto applyUpTo = [&feed](NodeId id, std::int64_t revision) {
+        Applied applied;
+        applied.revision = revision;
+        feed(applied, id);
+    };
+    Configuration configuration;
+    configuration.voters = {1, 2, 3};
+    for (const NodeId id : {1, 2, 3}) feed(ConfigurationChanged{configuration, 3}, id);
+    for (const NodeId id : {1, 2, 3}) applyUpTo(id, id == 3 ? 5 : 6);
+    QCOMPARE(revisionOfMembers(feed.state), 6);
+    configuration.voters = {3};
+    feed(ConfigurationChanged{configuration, 14}, 3);
+    for (const std::int64_t revision : {5, 6, 7}) {
+        applyUpTo(3, revision);
+        QCOMPARE(revisionOfMembers(feed.state), revision);
+    }
 }
 
 void TestReduce::process() {

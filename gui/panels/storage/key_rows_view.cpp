@@ -4,6 +4,7 @@
 #include "gui/panels/storage/key_rows_view.h"
 
 #include "cluster/base/coding.h"
+#include "cluster/observe/members_revision.h"
 #include "cluster/observe/store_events.h"
 #include "gui/session/models/on_pool.h"
 #include "gui/session/models/text/byte_text.h"
@@ -100,7 +101,7 @@ void KeyRowsView::refresh() {
     if (m_asking || session()->phase() != Session::Live) return;
     if (m_askedAt.isValid() && m_askedAt.elapsed() < kRowsEachMs) return;
     chooseKey();
-    const std::int64_t revision = session()->history().live().revision;
+    const std::int64_t revision = observe::revisionOfMembers(session()->history().live());
     if (revision == m_askedRevision && m_askedAt.isValid() && m_askedAt.elapsed() < kRowsAgainMs) return;
     m_askedRevision = revision;
     ask();

@@ -5,6 +5,7 @@
 
 #include "cluster/base/clock.h"
 #include "cluster/observe/leadership.h"
+#include "cluster/observe/members_revision.h"
 #include "gui/session/models/api_endpoints.h"
 #include "gui/session/models/control/certain_refusal.h"
 #include "gui/session/models/entry_outcomes.h"
@@ -375,8 +376,8 @@ void Session::advance(qreal seconds) {
     if (m_phase == Live && m_time.clock()->rewinds() == m_rewinds) followLiveEdge(!skipsText);
     const bool changed = refresh(seconds, eventsCame);
     if (!skipsText)
-        m_summary.refresh(*m_view, m_roster.nameOf(observe::leadershipOf(*m_view).leader), m_history->live().revision,
-                          m_player.past());
+        m_summary.refresh(*m_view, m_roster.nameOf(observe::leadershipOf(*m_view).leader),
+                          observe::revisionOfMembers(m_history->live()), m_player.past());
     if (changed || moves) emit frameAdvanced();
     if (eventsCame) m_invariants.refresh(m_phase == Live);
 }

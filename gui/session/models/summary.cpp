@@ -6,6 +6,7 @@
 #include "cluster/control/etcd_program.h"
 #include "cluster/control/spec/pace.h"
 #include "cluster/observe/leadership.h"
+#include "cluster/observe/members_revision.h"
 #include "gui/session/models/text/pace_text.h"
 
 #include <QStringList>
@@ -29,7 +30,7 @@ void Summary::refresh(const observe::ClusterState& view, const QString& leaderNa
     Shown now;
     now.term = observe::leadershipOf(view).term;
     now.commit = view.commitIndex;
-    now.revision = view.revision;
+    now.revision = observe::revisionOfMembers(view);
     now.newestRevision = newestRevision;
     now.past = past;
     now.leader = leaderName;

@@ -41,7 +41,9 @@ QtObject {
         where: root.searchScope
         opensMainBranch: root.detailed
         showsValues: !root.detailed
-        onStateChanged: root.treeRevision = Math.max(root.treeRevision, shownRevision)
+        // The latest revision goes down if a forced new cluster has lost writes.
+        onStateChanged: root.treeRevision = revision === 0 && shownRevision > 0 ? shownRevision
+                                                                                : Math.max(root.treeRevision, shownRevision)
         onRevealed: row => root.revealed(row)
     }
     readonly property KeyHistory history: KeyHistory {
