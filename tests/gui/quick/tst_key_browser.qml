@@ -452,6 +452,18 @@ Item {
             closeForm()
             panel.height = 1360
         }
+        function test_7_loadingRowsStayInTheList() {
+            const list = Find.first(panel, item => item.prefixBarHeight !== undefined)
+            const loading = Array.from(list.children).find(item => item.canCancel !== undefined)
+            const wasVisible = loading.visible
+            loading.visible = true
+            for (const height of [480, 580, 720, 1360]) {
+                panel.height = height
+                waitForRendering(panel)
+                tryVerify(() => loading.height > 0 && loading.y + loading.height <= list.height, patience, String(height))
+            }
+            loading.visible = wasVisible
+        }
         function test_7_separatorsAreSignsAndCopiedAsTheyAre() {
             bench.session.actions.put("signs", "4\r5\u20286")
             click("signs")

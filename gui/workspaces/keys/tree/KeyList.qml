@@ -181,6 +181,7 @@ FocusScope {
         anchors { left: list.left; right: list.right; top: list.top; margins: Theme.gap }
         visible: (root.tree.loading || root.opening) && list.count === 0 && root.tree.error.length === 0
         rowHeight: root.rowHeight
+        rows: Math.max(0, Math.min(6, Math.floor(list.height / rowHeight) - 2))  // two rows are left for its text
     }
     Rectangle {  // what was read last stays, and says so
         anchors { left: list.left; right: list.right; bottom: list.bottom }
