@@ -20519,8 +20519,8 @@
         <translation>空间几乎都被键的最新版本占用。请删除不需要的键后再压缩，或者调大配额并重启节点。</translation>
     </message>
     <message>
-        <source>The store is nearly full. Writes will be rejected once the store reaches its quota.</source>
-        <translation>存储快要满了：达到配额后，写入会被拒绝。</translation>
+        <source>The store is full or nearly full. A write that exceeds the quota will be rejected.</source>
+        <translation>存储已满或快要满了：超出配额的写入会被拒绝。</translation>
     </message>
     <message>
         <source>%1 is not responding. Storage usage is available only for running nodes.</source>
@@ -23764,8 +23764,8 @@
         <translation>录像不含 WAL 文件。如需查看，请打开集群或 WAL 文件夹。</translation>
     </message>
     <message>
-        <source>This node’s files are not on this machine. To view a different WAL, open its folder.</source>
-        <translation>这个节点的文件不在本机。要查看其他 WAL，请打开其所在的文件夹。</translation>
+        <source>This node has been removed, or its files are not on this machine. To view a different WAL, open its folder.</source>
+        <translation>这个节点已被移除，或者它的文件不在本机。要查看其他 WAL，请打开其所在的文件夹。</translation>
     </message>
 </context>
 <context>
@@ -23795,8 +23795,8 @@
         <translation>这里没有文件</translation>
     </message>
     <message>
-        <source>This node’s files are not on this machine. To view a different WAL, open its folder.</source>
-        <translation>这个节点的文件不在本机。要查看其他 WAL，请打开其所在的文件夹。</translation>
+        <source>This node has been removed, or its files are not on this machine. To view a different WAL, open its folder.</source>
+        <translation>这个节点已被移除，或者它的文件不在本机。要查看其他 WAL，请打开其所在的文件夹。</translation>
     </message>
     <message>
         <source>No WAL is open</source>

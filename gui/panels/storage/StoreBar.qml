@@ -81,7 +81,7 @@ Column {
         width: parent.width
         visible: text.length > 0
         text: root.view.crowded ? qsTr("Almost all of the space is used by the latest versions of keys. Delete unneeded keys and then compact, or restart the nodes with a larger quota.")
-            : root.view.nearlyFull && root.view.alarms.count === 0 ? qsTr("The store is nearly full. Writes will be rejected once the store reaches its quota.") : ""
+            : root.view.nearlyFull && root.view.alarms.count === 0 ? qsTr("The store is full or nearly full. A write that exceeds the quota will be rejected.") : ""
         color: Theme.color.warning
         wrapMode: Text.Wrap
         font.pixelSize: Theme.smallSize

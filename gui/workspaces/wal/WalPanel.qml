@@ -48,7 +48,7 @@ Item {
         title: wal.member.length > 0 ? wal.member : qsTr("Write-ahead log")
         isData: wal.member.length > 0
         readonly property string place: wal.directory.split("/").slice(-3).join("/")
-        note: disk.ended ? qsTr("stopped, %1").arg(place) : place
+        note: disk.ended && place.length > 0 ? qsTr("stopped, %1").arg(place) : place
         noteIsData: !disk.ended
     }
     Row {
@@ -79,7 +79,7 @@ Item {
         title: wal.any ? qsTr("No segments") : wal.member.length === 0 ? qsTr("No node is selected") : qsTr("No files here")
         text: wal.any ? wal.error : wal.member.length === 0 ? qsTr("Click a node to view its write-ahead log, or open a WAL folder.")
             : root.session.phase === Session.Replay ? qsTr("Recordings do not include WAL files. Open the cluster or a WAL folder to view them.")
-                                                    : qsTr("This node’s files are not on this machine. To view a different WAL, open its folder.")
+                                                    : qsTr("This node has been removed, or its files are not on this machine. To view a different WAL, open its folder.")
     }
     LoadingRows {
         anchors { left: parent.left; right: parent.right; top: acts.bottom; topMargin: Theme.gapLarge }
