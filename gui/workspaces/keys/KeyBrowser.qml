@@ -43,7 +43,7 @@ QtObject {
         showsValues: !root.detailed
         // The latest revision goes down if a forced new cluster has lost writes.
         onStateChanged: root.treeRevision = revision === 0 && shownRevision > 0 ? shownRevision
-                                                                                : Math.max(root.treeRevision, shownRevision)
+            : Math.max(root.treeRevision, shownRevision)
         onRevealed: row => root.revealed(row)
     }
     readonly property KeyHistory history: KeyHistory {

@@ -31,7 +31,8 @@ Card {
                         + "and open it, or join the cluster as a learner and view the learner’s WAL.")]
         if (log.member.length > 0)
             return [qsTr("No files here"),
-                    qsTr("This node has been removed, or its files are not on this machine. To view a different WAL, open its folder.")]
+                    qsTr("This node has been removed, or its files are not on this machine. "
+                        + "To view a different WAL, open its folder.")]
         return [qsTr("No WAL is open"), qsTr("Start a cluster, or open a data directory of Raftarium or etcd.")]
     }
 
