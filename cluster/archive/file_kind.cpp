@@ -115,7 +115,7 @@ FileType lookIntoZip(const std::string& path) {
 }  // namespace
 
 FileType detectFile(const std::string& path) {
-    struct stat status {};
+    struct stat status{};
     if (::stat(path.c_str(), &status) != 0) return unreadableFile(errno);
     if (S_ISDIR(status.st_mode)) return detectFolder(path);
     if (!S_ISREG(status.st_mode)) return {FileKind::special};

@@ -32,13 +32,8 @@ class WatchUpdateQueue {
 public:
     WatchUpdateQueue(EtcdClient& client, const std::string& key, const WatchOptions& options)
         : m_watch(client.watch(
-              key, options,
-              [this](WatchUpdate update) {
-                  push({std::move(update), {}, false});
-              },
-              [this](base::Error error) {
-                  push({{}, std::move(error), true});
-              })) {}
+              key, options, [this](WatchUpdate update) { push({std::move(update), {}, false}); },
+              [this](base::Error error) { push({{}, std::move(error), true}); })) {}
 
     base::Result<WatchUpdate> next(const std::stop_token& stop) {
         std::unique_lock lock(m_mutex);

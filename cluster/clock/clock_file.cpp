@@ -24,7 +24,7 @@ base::Error cannotUse(const std::string& path, const std::string& reason) {
 }
 
 bool isClockFile(int file) {
-    struct stat status {};
+    struct stat status{};
     std::uint64_t magic = 0;
     return ::fstat(file, &status) == 0 && status.st_size == sizeof(ClockFile) &&
            ::pread(file, &magic, sizeof magic, 0) == sizeof magic && magic == kMagic;

@@ -52,7 +52,7 @@ void ProcessMonitor::add(const observe::Event& event) {
 
 // Defragmentation copies the store into a new file.
 bool ProcessMonitor::wasDefragmented(const observe::NodeState& node, Process& process, observe::TimeNs nowNs) {
-    struct stat file {};
+    struct stat file{};
     if (::stat((m_directory + "/" + node.name + "/member/snap/backend.lmdb").c_str(), &file) != 0) return false;
     const std::uint64_t previous = std::exchange(process.storeInode, file.st_ino);
     if (previous != 0 && previous != file.st_ino && process.storeReplacedNs == 0) {

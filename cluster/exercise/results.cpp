@@ -24,8 +24,7 @@ std::string dumped(const ordered_json& value) {
 // Returns one line of valid UTF-8, without terminal control characters or characters that XML forbids.
 std::string printable(const std::string& bytes) {
     auto text = ordered_json::parse(dumped(bytes)).get<std::string>();
-    std::replace_if(
-        text.begin(), text.end(), [](unsigned char c) { return c < ' ' || c == 0x7F; }, ' ');
+    std::replace_if(text.begin(), text.end(), [](unsigned char c) { return c < ' ' || c == 0x7F; }, ' ');
     return absl::StrReplaceAll(text, {{"\uFFFE", "\uFFFD"}, {"\uFFFF", "\uFFFD"}, {"\xC2\x9B", " "}});
 }
 

@@ -205,7 +205,7 @@ private:
     }
 
     // Nested archives have smaller budgets, so that one student cannot use up the budget of the whole class.
-    bool spend(std::uint64_t Budget::*resource, std::uint64_t amount) {
+    bool spend(std::uint64_t Budget::* resource, std::uint64_t amount) {
         for (const Budget& budget : m_budgets)
             if (budget.*resource < amount) return false;
         for (Budget& budget : m_budgets) budget.*resource -= amount;

@@ -142,26 +142,13 @@ constexpr std::array kCues{
     Cue{"a choice of medium length", mediumWidths},
     Cue{"the only Yes or the only No", [](Q q) { return loneOnes(verdicts(q)); }},
     Cue{"No rather than Yes", [](Q q) { return negated(verdicts(q)); }},
-    Cue{"the only choice with a colon",
-        [](Q q) {
-            return loneOnes(mentioning(q, {":", "："}));
-        }},
-    Cue{"a choice with a comma",
-        [](Q q) {
-            return mentioning(q, {",", "，"});
-        }},
-    Cue{"a choice that says \"because\"",
-        [](Q q) {
-            return mentioning(q, {"because", "因为"});
-        }},
+    Cue{"the only choice with a colon", [](Q q) { return loneOnes(mentioning(q, {":", "："})); }},
+    Cue{"a choice with a comma", [](Q q) { return mentioning(q, {",", "，"}); }},
+    Cue{"a choice that says \"because\"", [](Q q) { return mentioning(q, {"because", "因为"}); }},
     Cue{"a choice with a condition such as \"if\"",
-        [](Q q) {
-            return mentioning(q, {"if", "unless", "once", "如果", "只要", "除非"});
-        }},
+        [](Q q) { return mentioning(q, {"if", "unless", "once", "如果", "只要", "除非"}); }},
     Cue{"a choice with a hedge such as \"may\"",
-        [](Q q) {
-            return mentioning(q, {"may", "might", "could", "usually", "可能", "也许", "通常"});
-        }},
+        [](Q q) { return mentioning(q, {"may", "might", "could", "usually", "可能", "也许", "通常"}); }},
     Cue{"a choice with an absolute such as \"always\"",
         [](Q q) {
             return mentioning(

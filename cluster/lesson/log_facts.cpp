@@ -9,7 +9,7 @@
 namespace raftarium::lesson::fact_tables {
 namespace {
 
-Value memberNumber(const ClusterState& state, Arguments arguments, std::uint64_t observe::LogView::*field) {
+Value memberNumber(const ClusterState& state, Arguments arguments, std::uint64_t observe::LogView::* field) {
     return ofMember(state, arguments[0], [field](const NodeState& node) { return number(node.log.*field); });
 }
 
@@ -55,7 +55,7 @@ Value progressState(const ClusterState& state, Arguments arguments) {
 }
 
 // Counts the members, including stopped ones, that have an entry with this text at an index up to `end`.
-Value copiesOf(const ClusterState& state, const Value& text, std::uint64_t observe::LogView::*end) {
+Value copiesOf(const ClusterState& state, const Value& text, std::uint64_t observe::LogView::* end) {
     std::int64_t copies = 0;
     for (const NodeState* node : members(state)) {
         const observe::LogEntries& log = node->log.entries;

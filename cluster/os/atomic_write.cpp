@@ -140,11 +140,11 @@ base::Status writeTextAtomically(const std::string& path, std::string_view text,
 }
 
 void deletePartialFileOnSignals() {
-    struct sigaction action {};
+    struct sigaction action{};
     action.sa_handler = deletePartialFileAndExit;
     action.sa_flags = static_cast<int>(SA_RESETHAND | SA_NODEFER);
     for (const int number : {SIGINT, SIGTERM, SIGHUP}) {
-        struct sigaction before {};
+        struct sigaction before{};
         if (::sigaction(number, nullptr, &before) == 0 && before.sa_handler == SIG_DFL)
             ::sigaction(number, &action, nullptr);
     }

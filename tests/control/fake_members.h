@@ -62,9 +62,8 @@ private:
     public:
         explicit Client(FakeMembers& members) : m_of(members) {}
         List memberAdd(const std::vector<std::string>& peerUrls, bool learner) override {
-            return m_of.change([&] {
-                m_of.m_members.insert(m_of.m_members.begin(), {++m_of.m_lastId, "", peerUrls, {}, learner});
-            });
+            return m_of.change(
+                [&] { m_of.m_members.insert(m_of.m_members.begin(), {++m_of.m_lastId, "", peerUrls, {}, learner}); });
         }
         List memberRemove(std::uint64_t id) override {
             List left =

@@ -43,11 +43,13 @@ std::vector<Rule> decisionRules() {
          [](In c) {
              const NodeState& leader = c.node(3);
              return leads(leader) && leader.term == c.number(4) && c.number(2) < c.number(4) &&
-                    anyWaiting(leader, c.text(1), [&c](std::uint64_t index) {
-                        return c.voters([&](const NodeState& node) {
-                            return termAt(node, index) == c.number(2) && node.log.durableIndex >= index;
-                        }) >= c.majority();
-                    });
+                    anyWaiting(
+                        leader, c.text(1),
+                        [&c](std::uint64_t index) {
+                            return c.voters([&](const NodeState& node) {
+                                return termAt(node, index) == c.number(2) && node.log.durableIndex >= index;
+                            }) >= c.majority();
+                        });
          }},
         {R"(L ha(?:s|ve) learned from the leader that W \(entry #\) is committed)",
          [](In c) {

@@ -44,9 +44,12 @@ std::vector<Rule> requestRules() {
         {R"(Lease (\w+) is granted for # s instead of # s, .*)",
          [](In c) {
              const std::int64_t id = c.text(1).toLongLong(nullptr, 16);
-             return c.number(3) < c.number(2) && anyRuns(c, [&](const NodeState& node) {
-                        return node.leases.contains(id) && node.leases.at(id).ttlSeconds == c.text(2).toLongLong();
-                    });
+             return c.number(3) < c.number(2) && anyRuns(
+                                                     c,
+                                                     [&](const NodeState& node) {
+                                                         return node.leases.contains(id) &&
+                                                                node.leases.at(id).ttlSeconds == c.text(2).toLongLong();
+                                                     });
          }},
         {"It changes no key, so the revision stays at #",
          [](In c) { return c.state.revision == c.text(1).toLongLong(); }},
@@ -242,9 +245,12 @@ std::vector<Rule> memberRules() {
          }},
         {"N is not promoted, because it has acknowledged # of the leader's # entries, .*",
          [](In c) {
-             return isLearner(c, 1) && 10 * c.number(2) < 9 * c.number(3) && anyRuns(c, [&c](const NodeState& node) {
-                        return leads(node) && !hasAcknowledged(c.node(1), node, c.number(2) + 1);
-                    });
+             return isLearner(c, 1) && 10 * c.number(2) < 9 * c.number(3) &&
+                    anyRuns(
+                        c,
+                        [&c](const NodeState& node) {
+                            return leads(node) && !hasAcknowledged(c.node(1), node, c.number(2) + 1);
+                        });
          }},
         {"N (?:has applied its own removal, and exits|is shut down without having applied its "
          "removal, because it is no longer a member|exits without having applied its removal, because a member has "

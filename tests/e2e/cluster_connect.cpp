@@ -184,9 +184,8 @@ private slots:
             }));
             QVERIFY(observer.awaitNodes(1, [](const Node& node) { return node.left; }));
             const QString peerUrl = QString::fromStdString("--peer-urls=" + urlAt(test::freePort()));
-            QVERIFY(waitUntil([&] {
-                return etcd->ctl(1, {"member", "add", "new", "--learner", peerUrl}).exitCode == 0;
-            }));
+            QVERIFY(
+                waitUntil([&] { return etcd->ctl(1, {"member", "add", "new", "--learner", peerUrl}).exitCode == 0; }));
             QVERIFY(observer.awaitNodes(1, [](const Node& node) { return node.processText == "has not started yet"; }));
             live = observer.state();
         }

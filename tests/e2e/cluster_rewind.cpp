@@ -169,9 +169,8 @@ private slots:
             const std::jthread writer([&](std::stop_token stop) {
                 (void)clients.send({"n1", requests::Put{"x", "2"}, "Alice"}, 15'000, stop);
             });
-            const std::jthread reader([&](std::stop_token stop) {
-                (void)clients.send({"n2", requests::Get{"x"}, "Bob"}, 15'000, stop);
-            });
+            const std::jthread reader(
+                [&](std::stop_token stop) { (void)clients.send({"n2", requests::Get{"x"}, "Bob"}, 15'000, stop); });
             const std::jthread locker([&](std::stop_token stop) { clients.lock("Dave", "n3", 15'000, stop, [] {}); });
             for (const char* node : {"n1", "n2", "n3"})
                 QVERIFY(e2e::waitUntil([&] { return fixture.waitingRequestsAt(node) == 1; }));

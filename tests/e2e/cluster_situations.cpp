@@ -178,9 +178,8 @@ private slots:
             return archive::writeZip(m_changed, files) ? errorOf(m_changed) : QString();
         };
         const auto errorWithSpec = [&](const char* before, const char* after) {
-            return errorAfter([&](Files& files) {
-                absl::StrReplaceAll({{before, after}}, &contentOf(files, "disks/cluster.json"));
-            });
+            return errorAfter(
+                [&](Files& files) { absl::StrReplaceAll({{before, after}}, &contentOf(files, "disks/cluster.json")); });
         };
         QVERIFY(errorOf(m_changed + ".missing").endsWith("No such file or directory"));
         QVERIFY(errorOf(m_folder.path().toStdString()).contains("not a situation"));

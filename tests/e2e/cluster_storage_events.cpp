@@ -99,8 +99,7 @@ private slots:
         VERIFY_OK(apply(control::StallCatchUp{"n1"}));
         client::WatchOptions options;
         options.startRevision = 2;
-        auto watch = m_client->watch(
-            "x", options, [](const client::WatchUpdate&) {}, [](const base::Error&) {});
+        auto watch = m_client->watch("x", options, [](const client::WatchUpdate&) {}, [](const base::Error&) {});
         QVERIFY(seen([&] { return last<observe::WatcherMoved>().watcher.startRevision == 2; }));
         QVERIFY(backgroundWorkHasRun());
         QVERIFY(last<observe::WatcherMoved>().watcher.group == observe::WatcherGroup::unsynced);

@@ -93,9 +93,7 @@ private slots:
         QVERIFY2(moveLeaderTo(*cluster, 0), logsOf(*cluster));
         // As in etcd, the hashes of whole stores cannot be compared right after a compaction.
         if (flags != QStringList{"--experimental-corrupt-check-time=1s"}) cluster->ctl(0, {"compact", "4"});
-        QVERIFY2(waitUntil([&] {
-                     return cluster->ctl(0, {"alarm", "list"}).out == "alarm:CORRUPT \n";
-                 }),
+        QVERIFY2(waitUntil([&] { return cluster->ctl(0, {"alarm", "list"}).out == "alarm:CORRUPT \n"; }),
                  logsOf(*cluster));
         const int other = (damaged + 1) % 3;
         const Output refused = cluster->ctl(other, {"put", "d", "1"});

@@ -226,14 +226,13 @@ public:
         m_guessed.followEtcd();
         const auto log = inspect::MemberLog::read(walDirectory(), 0, {}).value();
         std::deque<raft::Entry> entries;
-        QVERIFY(
-            log.visitEntries(
-                   1, log.lastIndex,
-                   [&](const raft::Entry& entry) {
-                       entries.push_back({entry.term, entry.index, entry.type, base::Bytes::copyOf(entry.data.view())});
-                       return true;
-                   })
-                .ok());
+        QVERIFY(log.visitEntries(1, log.lastIndex,
+                                 [&](const raft::Entry& entry) {
+                                     entries.push_back(
+                                         {entry.term, entry.index, entry.type, base::Bytes::copyOf(entry.data.view())});
+                                     return true;
+                                 })
+                    .ok());
         for (const Exchange& exchange : m_exchanges) {
             compareOurNode(exchange);
             for (; !entries.empty() && entries.front().index <= exchange.lastIndex; entries.pop_front())

@@ -82,7 +82,9 @@ private:
 void TestWorkspaces::initTestCase() {
     qputenv("XDG_DATA_HOME", path("data").toUtf8());
     for (const char* name : {"dead cluster/m1", "dead cluster/m2"}) const WorkspaceWal wal(path(name), 5);
-    { const WorkspaceWal wal(path("other"), 5); }
+    {
+        const WorkspaceWal wal(path("other"), 5);
+    }
     QVERIFY(QDir().rename(path("other/member/wal"), path("segments")));
 }
 
@@ -182,7 +184,9 @@ void TestWorkspaces::filesReplaceTheClusterAndStayUnchanged() {
 }
 
 void TestWorkspaces::aDeadMemberOpensOnItsPostMortem() {
-    { const WorkspaceWal wal(path("lost"), 200); }
+    {
+        const WorkspaceWal wal(path("lost"), 200);
+    }
     QVERIFY(QFile::remove(path("lost/member/wal/0000000000000000-0000000000000000.wal")));
     open();
     m_session->startOffline("lost", {path("lost")});
@@ -291,7 +295,9 @@ void TestWorkspaces::outcomesFollowARunningMember() {
 }
 
 void TestWorkspaces::outcomesSayWhyTheyAreUnknown() {
-    { const WorkspaceWal wal(path("purged"), 200); }
+    {
+        const WorkspaceWal wal(path("purged"), 200);
+    }
     QVERIFY(QFile::remove(path("purged/member/wal/0000000000000000-0000000000000000.wal")));
     Session session([] { return observe::TimeNs{0}; });
     EntryOutcomes* const outcomes = EntryOutcomes::of(session.offline(), path("purged"));

@@ -50,8 +50,7 @@ private slots:
         QTest::newRow("deep dashes") << QByteArray("- ").repeated(5000) << "more than 64 levels";
         QTest::newRow("many brackets") << QByteArray(1'000'000, '[') << "more than 100000 keys and values";
         QTest::newRow("large") << QByteArray(yaml::kYamlBytesMax + 1, '#') << "larger than 1 MiB";
-        QTest::newRow("large aliases") << "a: &a " + QByteArray(400'000, 'x') + "\nb: [*a, *a]"
-                                       << "aliases expanded";
+        QTest::newRow("large aliases") << "a: &a " + QByteArray(400'000, 'x') + "\nb: [*a, *a]" << "aliases expanded";
         QTest::newRow("Latin-1") << QByteArray("a: b\ntitle: caf\xE9 x\n") << "f.yaml:2: this text is not valid UTF-8";
     }
     void limits() {

@@ -91,7 +91,7 @@ private slots:
         valid.term = 2;
         valid.applied = 5;
         valid.commit = valid.durableIndex = valid.lastIndex = 7;
-        const auto errorWith = [&](std::uint64_t node::NodeStatus::*field, std::uint64_t value) {
+        const auto errorWith = [&](std::uint64_t node::NodeStatus::* field, std::uint64_t value) {
             node::TurnAudit audit;
             node::NodeStatus changed = valid;
             changed.*field = value;

@@ -138,10 +138,7 @@ std::vector<Example> examples() {
          },
          "n2 rejects n3's append from term 2, and responds that it is already in term 3"},
         byRuleAlone(1, Rule::unknownSenderIgnored, {5, 3, 3}, "n1 ignores n5, because n5 is not a member"),
-        {Rule::leaderLease,
-         [](Script& s) {
-             s.add(2, VoteCast{3, 4, true, VoteResult::leaderLease});
-         },
+        {Rule::leaderLease, [](Script& s) { s.add(2, VoteCast{3, 4, true, VoteResult::leaderLease}); },
          "n2 heard from its leader within the election timeout, so it ignores n3"},
         {Rule::oneVotePerTerm,
          [](Script& s) {
@@ -252,10 +249,7 @@ std::vector<Example> examples() {
              for (const NodeId node : {1, 2, 3}) s.store(node, 2);
          },
          "A majority has stored x = 1 from term 2, but n1 may commit it only together with an entry of its own term 3"},
-        {Rule::checkQuorum,
-         [](Script& s) {
-             s.add(1, RoleChanged{Role::follower, 3, 0, RoleCause::quorumLost});
-         },
+        {Rule::checkQuorum, [](Script& s) { s.add(1, RoleChanged{Role::follower, 3, 0, RoleCause::quorumLost}); },
          "n1 steps down as leader: it lost contact with a majority. This is etcd's CheckQuorum. In the paper, it would "
          "stay leader"},
         byRuleAlone(1, Rule::proposalDropped, {1}, "A request to n1 is dropped: leadership is being transferred"),

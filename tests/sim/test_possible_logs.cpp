@@ -17,7 +17,7 @@ class TestPossibleLogs : public QObject {
 
     // Returns true if anything has changed. A member that has not started yet keeps its empty log.
     static bool update(control::GivenLogs& logs, const sim::ClusterChecks& checks,
-                       sim::ClusterChecks::Log Member::*which) {
+                       sim::ClusterChecks::Log Member::* which) {
         bool hasChanged = std::exchange(logs.commitIndex, checks.committed()) != checks.committed();
         for (std::size_t row = 0; const auto& [id, member] : checks.members()) {
             const auto& log = member.*which;

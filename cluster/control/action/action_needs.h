@@ -13,7 +13,7 @@ namespace raftarium::control {
 
 struct ActionNeeds {
     // Each node that the action affects must have this. It is null if etcd's API is enough.
-    bool Capabilities::*capability = nullptr;
+    bool Capabilities::* capability = nullptr;
     // Says why a local node without the capability rejects the action. {0} is the node's name.
     base::TextTemplate refusal{};
     // The action finishes only as the cluster clock advances, so Cluster::apply() blocks during a pause.

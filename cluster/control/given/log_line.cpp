@@ -112,7 +112,7 @@ std::size_t labelLength(Tokens tokens, LogLine& line) {
     };
     const std::size_t colon = positionOf([](const LogToken& token) { return token.isSymbol(":=>"); });
     const std::size_t number = positionOf(isNumber),
-                      word = positionOf([](const LogToken&token) { return token.isWord(); });
+                      word = positionOf([](const LogToken& token) { return token.isWord(); });
     // A label may have several numbers, as an address has, but it does not have a list of them.
     const Tokens head = tokens.first(colon);
     const auto areEntries = [](const LogToken& a, const LogToken& b) { return a.isNumber() && b.isNumber(); };

@@ -55,7 +55,7 @@ void noteDecodedWords(KeyFile& file, const std::vector<std::size_t>& rows) {
 
 // A word that happens to be valid Base64, such as "true", has no padding and rarely decodes to text.
 bool looksLikeBase64(const std::vector<StoredKey>& keys, const std::vector<std::size_t>& rows,
-                     std::string StoredKey::*part) {
+                     std::string StoredKey::* part) {
     bool hasEvidence = false;
     for (const std::size_t row : rows) {
         const std::string& text = keys[row].*part;

@@ -52,9 +52,7 @@ private:
 
 // The actions that StoreActions performs.
 template <typename T>
-concept StoreAction = requires(const StoreActions& store, const T& action) {
-    store.perform(action);
-};
+concept StoreAction = requires(const StoreActions& store, const T& action) { store.perform(action); };
 
 // Parses a lease ID in hex.
 base::Result<std::int64_t> leaseOf(const std::string& text);

@@ -67,7 +67,7 @@ MaybeCaption describePartition(const Context& context) {
 // Describes a value that all links share, or else one that most links do not have: that of the action's link, or the
 // highest.
 template <typename Value, typename Format>
-MaybeCaption describeWorstLink(const Context& context, const std::vector<LinkFaults>& links, Value LinkFaults::*value,
+MaybeCaption describeWorstLink(const Context& context, const std::vector<LinkFaults>& links, Value LinkFaults::* value,
                                Format format, Say one, Say all) {
     const auto names = [&context](const char* end, NodeId id) {
         return std::get<ActionTaken>(context.event.kind).json.find(end + context.state.nameOf(id) + '"') !=

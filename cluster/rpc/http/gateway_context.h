@@ -35,8 +35,7 @@ struct GatewayContext {
     void convert(std::size_t bytes, std::function<void()> what, const WorkThread::Failed& failed) {
         constexpr std::size_t kInlineConversionBytesMax = 16 << 10;  // about 0.1 ms
         if (bytes > kInlineConversionBytesMax)
-            return work.run(
-                std::move(what), [failed] { failed(toStatus(mvcc::ApiError::stopped)); }, failed);
+            return work.run(std::move(what), [failed] { failed(toStatus(mvcc::ApiError::stopped)); }, failed);
         if (const CallStatus status = runGuarded(what); !status.ok()) failed(status);
     }
     // Runs `what` on the edge thread, immediately if that is the current thread.

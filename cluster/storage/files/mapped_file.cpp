@@ -49,7 +49,7 @@ GuardedMapping* guardMapping(std::string_view bytes) {
     const std::lock_guard lock(mutex);
     if (systemPageBytes == 0) {
         systemPageBytes = static_cast<std::uintptr_t>(::sysconf(_SC_PAGESIZE));
-        struct sigaction action {};
+        struct sigaction action{};
         action.sa_sigaction = handleBusError;
         action.sa_flags = SA_SIGINFO;
         ::sigaction(SIGBUS, &action, &previousBusAction);
@@ -82,7 +82,7 @@ base::Status MappedFile::map() {
                            "cannot open " + m_path + ": " + std::strerror(number)};
     };
     m_descriptor = ::open(m_path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK);
-    struct stat file {};
+    struct stat file{};
     if (m_descriptor < 0 || ::fstat(m_descriptor, &file) != 0) return failure(errno);
     m_modifiedAt = modificationTime(file);
     const auto size = static_cast<std::size_t>(file.st_size);
@@ -101,7 +101,7 @@ MappedFile::~MappedFile() {
 }
 
 base::Status MappedFile::status() const {
-    struct stat file {};
+    struct stat file{};
     const bool reachable = ::fstat(m_descriptor, &file) == 0;
     if (reachable &&
         (modificationTime(file) != m_modifiedAt || static_cast<std::size_t>(file.st_size) != m_bytes.size()))

@@ -77,8 +77,7 @@ void ClusterOpener::openCourseItem(int kind, const QString& source, int step, bo
 
 void ClusterOpener::openPath(const QString& path) {
     const QString whole = pathOfTyped(path);
-    onPool(
-        this, [whole] { return inspectPath(whole); }, [this, whole](const PathInfo& seen) { show(seen, whole); });
+    onPool(this, [whole] { return inspectPath(whole); }, [this, whole](const PathInfo& seen) { show(seen, whole); });
 }
 
 void ClusterOpener::openPaths(const QStringList& paths) {

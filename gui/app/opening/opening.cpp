@@ -105,9 +105,8 @@ void Opening::listen() {
             [this](const NewClusterForm* form) { openNew(form->options(), form->snapshotPath()); });
     connect(opener, &ClusterOpener::resetRequested, this, &Opening::resetCluster);
     connect(opener, &ClusterOpener::deleteRequested, this, &Opening::deleteCluster);
-    connect(opener, &ClusterOpener::recordingSaved, this, [this](const QString& file) {
-        remember({PathKind::Recording, QFileInfo(file).absoluteFilePath(), {}});
-    });
+    connect(opener, &ClusterOpener::recordingSaved, this,
+            [this](const QString& file) { remember({PathKind::Recording, QFileInfo(file).absoluteFilePath(), {}}); });
     connect(&m_freePlay.link, &ClusterLink::opened, this, [this] {
         if (m_freePlay.link.visiting()) remember(m_visited);
         if (!m_freePlay.hasLocalCluster()) return;

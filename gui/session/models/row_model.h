@@ -56,9 +56,7 @@ protected:
 };
 
 template <typename Row>
-concept RowWithKey = requires(const Row& row) {
-    row.key() < row.key();
-};
+concept RowWithKey = requires(const Row& row) { row.key() < row.key(); };
 
 // Row is a struct as above, with operator==. If it has a unique key(), a row that changes position is moved together
 // with its delegate. Otherwise rows are identified by position.

@@ -27,11 +27,11 @@ QString ClusterCapabilities::givenLogs() const {
 void ClusterCapabilities::refresh() {
     using control::Capabilities;
     const Roster& roster = *session()->roster();
-    const auto lacking = [&](bool Capabilities::*capability) {
+    const auto lacking = [&](bool Capabilities::* capability) {
         return std::ranges::count_if(roster.endpoints(), [&](const auto& one) { return !(one.can().*capability); });
     };
-    const auto all = [&](bool Capabilities::*capability) { return lacking(capability) == 0; };
-    const auto any = [&](bool Capabilities::*capability) {
+    const auto all = [&](bool Capabilities::* capability) { return lacking(capability) == 0; };
+    const auto any = [&](bool Capabilities::* capability) {
         return all(capability) || lacking(capability) < std::ssize(roster.endpoints());
     };
     const bool locked = std::ranges::any_of(roster.endpoints(), [this](const Roster::Endpoint& one) {

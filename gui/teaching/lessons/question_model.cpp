@@ -62,7 +62,7 @@ int QuestionModel::chosen() const {
 
 bool QuestionModel::chosenByClass() const { return shownMark() != nullptr && isChosenByClass(*shownMark()); }
 
-int QuestionModel::total(int ChoiceRow::*round) const {
+int QuestionModel::total(int ChoiceRow::* round) const {
     int sum = 0;
     for (const ChoiceRow& row : choices()) sum += std::max(0, row.*round);
     return sum;

@@ -99,7 +99,7 @@ private:
     };
 
     const lesson::Answer* shownMark() const;
-    int total(int ChoiceRow::*round) const;
+    int total(int ChoiceRow::* round) const;
     Question readQuestion() const;
     std::vector<ChoiceRow> readChoices() const;
     QList<ResultRow> readResults() const;

@@ -254,7 +254,7 @@ ClientOutcome response(const ClientStatus& client) {
 
 ClientOutcome noResponse(const ClientStatus& client, const ClusterState& state) {
     const QString cause = client.phase == ClientPhase::timedOut ? QCoreApplication::translate("Ring", "timed out")
-                          : client.error == "context canceled"  ? QCoreApplication::translate("Ring", "stopped waiting")
+                          : client.error == "context canceled" ? QCoreApplication::translate("Ring", "stopped waiting")
                                                                : QCoreApplication::translate("Ring", "connection lost");
     if (client.verb == ClientVerb::watch && client.revision > 0)
         return {cause,

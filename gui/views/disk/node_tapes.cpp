@@ -95,7 +95,7 @@ void drawRanges(const Canvas& canvas, const DiskMoment& moment, const NodeColumn
 
 void drawNodeTape(const Canvas& canvas, const DiskMotion& motion, const NodeColumns& columns, const QRectF& row) {
     const DiskMoment& moment = motion.now;
-    const auto edge = [&](std::uint64_t DiskMoment::*index) {
+    const auto edge = [&](std::uint64_t DiskMoment::* index) {
         return mix(columns.rightOf(motion.before.*index), columns.rightOf(moment.*index), eased(motion.progress));
     };
     const auto between = [&](qreal left, qreal right) { return QRectF(left, row.top(), right - left, row.height()); };

@@ -19,7 +19,7 @@ qreal rowHeight(const Scene& scene, const Layout& layout, const Row& row, Group 
 }
 
 // Stacks the groups with each lane in the group that `member` names, and returns the bottom of the last group.
-qreal stackGroups(const Scene& scene, Group Lane::*member, qreal stretch, Layout& layout) {
+qreal stackGroups(const Scene& scene, Group Lane::* member, qreal stretch, Layout& layout) {
     std::vector<Row*> order;
     for (Row& row : layout.rows) order.push_back(&row);
     std::ranges::sort(order, {},

@@ -123,8 +123,8 @@ QString PostMortem::etcdVersion() const {
 ReportMemberRow PostMortem::longestMember() const {
     ReportMemberRow longest;
     for (const ReportMemberRow& row : m_members.rows()) {
-        for (QString ReportMemberRow::*text : {&ReportMemberRow::name, &ReportMemberRow::folder,
-                                               &ReportMemberRow::lastIndex, &ReportMemberRow::revision})
+        for (QString ReportMemberRow::* text : {&ReportMemberRow::name, &ReportMemberRow::folder,
+                                                &ReportMemberRow::lastIndex, &ReportMemberRow::revision})
             if ((row.*text).size() > (longest.*text).size()) longest.*text = row.*text;
     }
     return longest;

@@ -120,9 +120,7 @@ const std::vector<LessonScene> kScenes{
     {"sub-revisions",
      {"chart", "transactions"},
      "transactions",
-     [](StoreScript& s) {
-         threePuts(s), s.write({{"x", "c"}, {"y", "2"}});
-     },
+     [](StoreScript& s) { threePuts(s), s.write({{"x", "c"}, {"y", "2"}}); },
      {"one transaction", "sub-revision 1"}},
     {"failed-compare",
      {"chart", "transactions"},
@@ -137,9 +135,7 @@ const std::vector<LessonScene> kScenes{
     {"lease",
      {"chart", "leases"},
      "leases",
-     [](StoreScript& s) {
-         grant(s, 60), s.write({{"worker/1", "alive", kLease}});
-     },
+     [](StoreScript& s) { grant(s, 60), s.write({{"worker/1", "alive", kLease}}); },
      {"59 s left", "keys: worker/1"}},
     {"expired",
      {"chart", "leases"},
@@ -164,9 +160,7 @@ const std::vector<LessonScene> kScenes{
     {"defragmented",
      {"size"},
      "size",
-     [](StoreScript& s) {
-         fillAndCompact(s), s.add(BackendSaved{0, 0, 3 * kMiB, 3 * kMiB, 2048 * kMiB});
-     },
+     [](StoreScript& s) { fillAndCompact(s), s.add(BackendSaved{0, 0, 3 * kMiB, 3 * kMiB, 2048 * kMiB}); },
      {"Database file: 3.0 MiB", "released: 6.0 MiB"}},
     {"quota",
      {"size", "read"},
@@ -182,9 +176,7 @@ const std::vector<LessonScene> kScenes{
     {"gap",
      {"chart"},
      "",
-     [](StoreScript& s) {
-         threePuts(s), s.add(Applied{0, 0, s.revision += 5}), s.put("y", "2");
-     },
+     [](StoreScript& s) { threePuts(s), s.add(Applied{0, 0, s.revision += 5}), s.put("y", "2"); },
      {"x: not recorded"}},
 };
 

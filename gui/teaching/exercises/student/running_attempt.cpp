@@ -43,8 +43,7 @@ void RunningAttempt::run(const exercise::Exercise& exercise, const std::string& 
     options.keepCluster = true;
     options.stopRequested = [this] { return m_stopRequested.load(); };
     options.onProgress = [this](const exercise::Progress& progress) {
-        QMetaObject::invokeMethod(
-            this, [this, progress] { emit progressed(progress); }, Qt::QueuedConnection);
+        QMetaObject::invokeMethod(this, [this, progress] { emit progressed(progress); }, Qt::QueuedConnection);
     };
     const auto grade = exercise::attempt(exercise, options);
     if (QFile file(QString::fromStdString(recording)); file.size() == 0) file.remove();

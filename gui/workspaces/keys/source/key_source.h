@@ -94,8 +94,7 @@ public:
                 },
                 std::move(done));
         else
-            onPool(
-                receiver, [reader = m_reader, work = std::move(work)] { return work(*reader); }, std::move(done));
+            onPool(receiver, [reader = m_reader, work = std::move(work)] { return work(*reader); }, std::move(done));
         return true;
     }
 
