@@ -1,13 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(Raftarium VERSION 0.1.0 LANGUAGES CXX)
 
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
   set_property(CACHE CMAKE_BUILD_TYPE PROPERTY VALUE Release)
 endif()
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 set(CMAKE_ARCHIVE_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
@@ -19,17 +20,16 @@ option(RAFTARIUM_FUZZERS "Build the libFuzzer targets (clang)" OFF)
 option(RAFTARIUM_WERROR "Treat compiler warnings as errors" OFF)
 set(RAFTARIUM_SANITIZE "" CACHE STRING "Sanitizers for -fsanitize=, such as address,undefined or thread")
 set(RAFTARIUM_ENVIRONMENT "" CACHE PATH "The conda environment that ./dev chose for this build, if any")
+set(RAFTARIUM_TOOLCHAIN "" CACHE STRING "The compiler and CMake that ./dev chose for this build")
 
 include(GNUInstallDirs)
 include(packaging/cmake/dependencies.cmake)
 include(packaging/cmake/compiler_cache.cmake)
 include(packaging/cmake/optimization.cmake)
-include(packaging/cmake/unity.cmake)
 
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
-  # Clang 19 warns that std::stable_sort of libstdc++ 12 calls a deprecated function. This affects only the standard library.
-  add_compile_options(-U__DEPRECATED)
-endif()
+# These wrappers turn off a warning inside one header of another project.
+include_directories(BEFORE SYSTEM packaging/cmake/header_wrappers)
+
 # Every unused library would slow down the start of a program.
 add_link_options(LINKER:--as-needed)
 find_program(MOLD mold)
@@ -46,21 +46,12 @@ if(MOLD AND NOT MOLD_VERSION MATCHES "^mold 2\\.30\\.")
   endif()
 endif()
 
-# The warnings for our code. Generated code does not link this.
+# The warnings for our code. The code that protoc generates does not link this.
 add_library(raftarium_warnings INTERFACE)
 target_compile_options(raftarium_warnings INTERFACE -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wno-sign-conversion
   -Wnon-virtual-dtor -Woverloaded-virtual)
 if(RAFTARIUM_WERROR)
   target_compile_options(raftarium_warnings INTERFACE -Werror)
-endif()
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  # GCC 12 warns of code inside its own standard library when it inlines it.
-  target_compile_options(raftarium_warnings INTERFACE -Wno-restrict -Wno-maybe-uninitialized -Wno-stringop-overflow
-    -Wno-array-bounds -Wno-dangling-pointer -Wno-stringop-overread)
-  if(RAFTARIUM_UNITY)
-    # It takes a source that is compiled with others for a header.
-    target_compile_options(raftarium_warnings INTERFACE -Wno-subobject-linkage)
-  endif()
 endif()
 if(RAFTARIUM_FUZZERS)
   if(NOT CMAKE_CXX_COMPILER_ID MATCHES "Clang")
@@ -105,7 +96,6 @@ function(raftarium_layer name)
     add_library(raftarium_${name} STATIC ${ARG_SOURCES})
     target_include_directories(raftarium_${name} PUBLIC ${PROJECT_SOURCE_DIR})
     target_link_libraries(raftarium_${name} PUBLIC ${ARG_DEPS} PRIVATE raftarium_warnings ${ARG_PRIVATE_DEPS})
-    raftarium_unity(raftarium_${name})
     raftarium_link_first(raftarium_${name})
     if(ARG_PRECOMPILED)
       target_precompile_headers(raftarium_${name} REUSE_FROM raftarium_${ARG_PRECOMPILED})

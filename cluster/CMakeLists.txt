@@ -42,13 +42,3 @@ add_subdirectory(course)
 add_subdirectory(tools)
 raftarium_unoptimized(raftarium_archive raftarium_classroom raftarium_course raftarium_ctl raftarium_exercise
   raftarium_laboratory raftarium_lesson raftarium_manual raftarium_page raftarium_schedule raftarium_vnc raftarium_yaml raftariumctl)
-
-# std::holds_alternative of libstdc++ 12 finds a type's index with a loop. For a variant as large as a telemetry event, Clang would
-# run that loop at every call, which slows down the app's frames by a tenth.
-include(CheckCXXCompilerFlag)
-set(fold_long_loops -mllvm=-unroll-max-iteration-count-to-analyze=64)
-check_cxx_compiler_flag(${fold_long_loops} RAFTARIUM_FOLDS_LONG_LOOPS)
-if(RAFTARIUM_FOLDS_LONG_LOOPS)
-  target_compile_options(raftarium_node PRIVATE ${fold_long_loops})
-  target_compile_options(raftarium_observe PRIVATE ${fold_long_loops})
-endif()

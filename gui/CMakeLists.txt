@@ -6,7 +6,6 @@ endif()
 
 # Areas of the app, each a static library and a QML module; app/main.cpp puts them together.
 set(QT_QML_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/qml)
-get_target_property(RAFTARIUM_WARNING_OPTIONS raftarium_warnings INTERFACE_COMPILE_OPTIONS)
 
 # What nearly all sources of the areas include, those generated from QML too. The session alone takes each of them 2 s otherwise.
 add_library(raftarium_gui_precompiled STATIC ${RAFTARIUM_EMPTY_SOURCE})
@@ -24,8 +23,7 @@ target_compile_definitions(raftarium_gui_plugin_precompiled PRIVATE QT_DEPRECATE
 target_precompile_headers(raftarium_gui_plugin_precompiled PRIVATE <QtPlugin> <QtQml/qqmlextensionplugin.h>)
 
 # raftarium_gui_area(NAME MODULE Raftarium.Name IMPORTS ... DEPS ...): all sources and QML files of the folder as library
-# raftarium_gui_NAME with its plugin raftarium_gui_NAMEplugin; main.cpp is a program's own. Our warnings apply to these sources, not
-# to the code generated from QML.
+# raftarium_gui_NAME with its plugin raftarium_gui_NAMEplugin; main.cpp is a program's own.
 function(raftarium_gui_area name)
   cmake_parse_arguments(ARG "" "MODULE" "DEPS;IMPORTS" ${ARGN})
   file(GLOB_RECURSE ARG_SOURCES CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cpp *.h)
@@ -41,13 +39,13 @@ function(raftarium_gui_area name)
   endif()
   qt_add_qml_module(raftarium_gui_${name} URI ${ARG_MODULE} VERSION 1.0 RESOURCE_PREFIX /qt/qml QML_FILES ${ARG_QML}
     DEPENDENCIES QtQuick ${ARG_IMPORTS} ${cache})
-  set_source_files_properties(${ARG_SOURCES} PROPERTIES COMPILE_OPTIONS "${RAFTARIUM_WARNING_OPTIONS}")
   get_target_property(generated raftarium_gui_${name} SOURCES)
   list(FILTER generated INCLUDE REGEX "_(qml|qmltyperegistrations)\\.cpp$")
-  raftarium_unity(raftarium_gui_${name} SOURCES ${ARG_SOURCES} OPTIONS ${RAFTARIUM_WARNING_OPTIONS})
-  # moc's output and the type registrations need the same headers and templates.
-  raftarium_unity(raftarium_gui_${name} NAME generated BATCH_SIZE 1000
-    SOURCES ${CMAKE_CURRENT_BINARY_DIR}/raftarium_gui_${name}_autogen/mocs_compilation.cpp ${generated})
+  # The generated code is compiled apart from ours, so that editing a QML file recompiles none of our sources.
+  set_target_properties(raftarium_gui_${name} PROPERTIES UNITY_BUILD_MODE GROUP)
+  set_source_files_properties(${ARG_SOURCES} PROPERTIES UNITY_GROUP sources)
+  set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/raftarium_gui_${name}_autogen/mocs_compilation.cpp ${generated}
+    PROPERTIES UNITY_GROUP generated SKIP_UNITY_BUILD_INCLUSION OFF)
   raftarium_link_first(raftarium_gui_${name})
   target_include_directories(raftarium_gui_${name} PUBLIC ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
   # The code that Qt generates for QML types includes their headers by the file's name alone.
@@ -58,7 +56,7 @@ function(raftarium_gui_area name)
   endforeach()
   list(REMOVE_DUPLICATES rooms)
   target_include_directories(raftarium_gui_${name} PRIVATE ${rooms})
-  target_link_libraries(raftarium_gui_${name} PUBLIC Qt6::Quick ${ARG_DEPS})
+  target_link_libraries(raftarium_gui_${name} PUBLIC Qt6::Quick ${ARG_DEPS} PRIVATE raftarium_warnings)
   # Qt makes further targets of a few lines each; which of them depends on its version.
   foreach(part "" _qmlcache)
     if(TARGET raftarium_gui_${name}${part})
@@ -66,7 +64,7 @@ function(raftarium_gui_area name)
     endif()
   endforeach()
   if(TARGET raftarium_gui_${name}_qmlcache)
-    raftarium_unoptimized(raftarium_gui_${name}_qmlcache)
+    raftarium_unoptimized(raftarium_gui_${name}_qmlcache)  # it may inherit -O0 from the area
   endif()
   foreach(part plugin plugin_init)
     if(TARGET raftarium_gui_${name}${part})
@@ -85,7 +83,6 @@ function(raftarium_gui_library name)
   cmake_parse_arguments(ARG "" "" "DEPS;SOURCES" ${ARGN})
   file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
   add_library(raftarium_gui_${name} STATIC ${sources} ${ARG_SOURCES})
-  raftarium_unity(raftarium_gui_${name})
   raftarium_link_first(raftarium_gui_${name})
   target_include_directories(raftarium_gui_${name} PUBLIC ${PROJECT_SOURCE_DIR})
   target_link_libraries(raftarium_gui_${name} PUBLIC Qt6::Quick ${ARG_DEPS} PRIVATE raftarium_warnings)

@@ -37,9 +37,9 @@ def source_kib(file: Path, build: Path) -> float:
         return MAX_GENERATED_KIB  # these are large, and do not exist before the first build
     if not file.is_file():
         return 0
-    if "_unity_" in file.name:
+    if file.parent.name == "Unity":
         names = re.findall(r'#include "(.*)"', file.read_text())
-        return sum(source_kib(ROOT / name, build) for name in names)
+        return sum(source_kib(file.parent / name if name.startswith("../") else ROOT / name, build) for name in names)
     kib = file.stat().st_size / 1024
     return min(kib, MAX_GENERATED_KIB) if build in file.parents else kib
 

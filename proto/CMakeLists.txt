@@ -58,12 +58,12 @@ endforeach()
 
 add_library(raftarium_proto STATIC ${MESSAGE_SOURCES})
 # protoc uses the same file-local names in every source, so these cannot be compiled as one.
+set_target_properties(raftarium_proto PROPERTIES UNITY_BUILD OFF)
 target_precompile_headers(raftarium_proto PRIVATE <google/protobuf/message.h> <google/protobuf/unknown_field_set.h>)
 raftarium_link_first(raftarium_proto)
 target_include_directories(raftarium_proto SYSTEM PUBLIC ${GENERATED})
 target_link_libraries(raftarium_proto PUBLIC protobuf::libprotobuf)
 
 add_library(raftarium_proto_services STATIC ${SERVICE_SOURCES})
-raftarium_unity(raftarium_proto_services)
 raftarium_unoptimized(raftarium_proto_services)
 target_link_libraries(raftarium_proto_services PUBLIC raftarium_proto gRPC::grpc++)

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Writes embeddedCatalog() (see catalog.h). Usage: cmake -DFOLDER=translations -DOUTPUT=file.cpp -P embed_catalog.cmake
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 file(GLOB files ${FOLDER}/raftarium_*.ts)
 set(rows "")
 foreach(file IN LISTS files)

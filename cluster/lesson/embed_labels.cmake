@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Writes the app's button and menu labels, in both languages, into a C++ source. Usage: cmake -DTRANSLATIONS=file.ts -DOUTPUT=file.cpp -P embed_labels.cmake
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 file(READ ${TRANSLATIONS} text)
 string(REPLACE "&quot;" "'" text "${text}")
 string(REPLACE "&apos;" "'" text "${text}")

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Writes the player into a C++ source, in pieces small enough for the compiler.
 # Usage: cmake -DPLAYER=file.html -DLICENSE=LICENSE -DOUTPUT=file.cpp -P embed_player.cmake
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 file(READ ${PLAYER} hex HEX)
 # A saved page is passed on by itself, so it carries the license notices of the code in it.
 file(READ ${CMAKE_CURRENT_LIST_DIR}/license_notice.txt notice)

@@ -21,7 +21,6 @@ target_link_libraries(raftarium-node PRIVATE raftarium_node_program raftarium_wa
 # The node without a rule, to show what breaks then. Only this program contains the seeded bugs (cluster/raft/mutant.h).
 file(GLOB RAFTARIUM_MUTANT_SOURCES CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} mutant/*.cpp)
 add_executable(raftarium-node-mutant ${RAFTARIUM_MUTANT_SOURCES})
-raftarium_unity(raftarium-node-mutant)
 raftarium_use_mutants(raftarium-node-mutant)
 target_link_libraries(raftarium-node-mutant PRIVATE raftarium_node_program raftarium_schedule raftarium_warnings)
 install(TARGETS raftarium-node raftarium-node-mutant RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})

@@ -1,6 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # Writes all YAML files of a folder into one C++ source. Usage: cmake -DFOLDER=dir -DLAYER=name -DFUNCTION=name -DOUTPUT=file.cpp -P embed_files.cmake
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 file(GLOB files ${FOLDER}/*.yaml)
 list(SORT files)
 set(out "#include \"cluster/yaml/embedded_file.h\"\n\n#include <vector>\n\nnamespace raftarium::${LAYER} {\n\n")

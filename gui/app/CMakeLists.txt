@@ -16,8 +16,6 @@ target_link_libraries(raftarium_gui INTERFACE raftarium_gui_app raftarium_gui_ap
 
 add_executable(raftarium main.cpp)
 target_link_libraries(raftarium PRIVATE raftarium_commit raftarium_gui raftarium_gui_document raftarium_warnings)
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")  # GCC rejects a header that was precompiled for a library
-  target_compile_options(raftarium PRIVATE -fPIC)
-  target_precompile_headers(raftarium REUSE_FROM raftarium_gui_precompiled)
-endif()
+target_compile_options(raftarium PRIVATE -fPIC)  # like the precompiled headers
+target_precompile_headers(raftarium REUSE_FROM raftarium_gui_precompiled)
 install(TARGETS raftarium RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})

@@ -25,8 +25,9 @@ macro(raftarium_library name debian header)
   set_target_properties(external::${name} PROPERTIES IMPORTED_LOCATION ${${name}_LIBRARY} INTERFACE_INCLUDE_DIRECTORIES ${${name}_INCLUDE_DIR})
 endmacro()
 
-if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 12)
-  list(APPEND RAFTARIUM_MISSING "GCC 12 or newer, instead of ${CMAKE_CXX_COMPILER_VERSION} (g++)")
+# Only the fuzzers are built with another compiler, because libFuzzer needs Clang.
+if(NOT RAFTARIUM_FUZZERS AND (NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16))
+  list(APPEND RAFTARIUM_MISSING "GCC 16 or newer, instead of ${CMAKE_CXX_COMPILER} ${CMAKE_CXX_COMPILER_VERSION} (g++-16)")
 endif()
 raftarium_package(Threads libc6-dev)
 raftarium_package(Iconv libc6-dev)

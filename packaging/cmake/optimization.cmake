@@ -3,16 +3,38 @@
 
 option(RAFTARIUM_QUICK_BUILD "Optimize only the performance-critical code" OFF)
 
-# raftarium_unoptimized(TARGET...) marks code that is not performance-critical. -O0 halves Clang's compile time, but saves GCC little
-# over -O1.
+# raftarium_unoptimized(TARGET...) marks code that is not performance-critical. Call it after the targets have their precompiled headers.
+# Everything else has the same options as in a fully optimized build, so ccache compiles it once for both.
 function(raftarium_unoptimized)
   if(NOT RAFTARIUM_QUICK_BUILD)
     return()
   endif()
   foreach(target IN LISTS ARGN)
-    target_compile_options(${target} PRIVATE $<IF:$<CXX_COMPILER_ID:Clang>,-O0,-O1>)
+    target_compile_options(${target} PRIVATE -O0)
     set_target_properties(${target} PROPERTIES RAFTARIUM_UNOPTIMIZED ON)
+    get_target_property(owner ${target} PRECOMPILE_HEADERS_REUSE_FROM)
+    if(owner)
+      raftarium_reuse_unoptimized_headers(${target} ${owner})
+    endif()
   endforeach()
+endfunction()
+
+# raftarium_reuse_unoptimized_headers(TARGET OWNER) gives a target that is compiled with -O0 the precompiled headers of OWNER. GCC
+# rejects headers that were precompiled at another optimization level, so a twin of an optimized OWNER precompiles them again.
+function(raftarium_reuse_unoptimized_headers target owner)
+  get_target_property(is_unoptimized ${owner} RAFTARIUM_UNOPTIMIZED)
+  set(twin ${owner}_unoptimized)
+  if(is_unoptimized)
+    set(twin ${owner})
+  elseif(NOT TARGET ${twin})
+    add_library(${twin} STATIC EXCLUDE_FROM_ALL ${RAFTARIUM_EMPTY_SOURCE})
+    foreach(name INCLUDE_DIRECTORIES LINK_LIBRARIES PRECOMPILE_HEADERS)
+      get_property(value TARGET ${owner} PROPERTY ${name})
+      set_property(TARGET ${twin} PROPERTY ${name} ${value})
+    endforeach()
+    target_compile_options(${twin} PRIVATE -O0)
+  endif()
+  set_target_properties(${target} PROPERTIES PRECOMPILE_HEADERS_REUSE_FROM ${twin})
 endfunction()
 
 # raftarium_link_first(LIBRARY) puts a static library before a program's own objects, unless it is unoptimized. The linker keeps the

@@ -1,17 +1,14 @@
 # ./dev bench. Not a test: it states ratios, it does not judge.
 add_executable(benchmarks clock_cost.cpp compare.cpp given_logs_cost.cpp heartbeat_probe.cpp history_cost.cpp limits.cpp long_work.cpp loop_stalls.cpp noop_edge.cpp open_keys.cpp preview_cost.cpp puzzle_cost.cpp server_process.cpp service_rates.cpp subscriber_process.cpp telemetry_cost.cpp)
-raftarium_unity(benchmarks)
 target_link_libraries(benchmarks PRIVATE raftarium_exercise raftarium_control raftarium_load raftarium_client raftarium_rpc raftarium_tls raftarium_test_ports external::lmdb CLI11::CLI11 raftarium_warnings)
 
 find_package(benchmark QUIET)
 if(benchmark_FOUND)
   add_executable(benchmark_parts parts.cpp edge_call.cpp)
-  raftarium_unity(benchmark_parts)
   target_link_libraries(benchmark_parts PRIVATE raftarium_rpc raftarium_observe raftarium_synthetic benchmark::benchmark raftarium_warnings)
 endif()
 
 add_executable(watch_scale watch_scale.cpp server_process.cpp)
-raftarium_unity(watch_scale)
 target_link_libraries(watch_scale PRIVATE raftarium_load raftarium_client raftarium_tls raftarium_test_ports CLI11::CLI11 raftarium_warnings)
 
 if(RAFTARIUM_GUI)
@@ -26,7 +23,6 @@ if(RAFTARIUM_GUI)
   add_executable(benchmark_modes mode_switches.cpp)
   target_link_libraries(benchmark_modes PRIVATE raftarium_test_layout Qt6::Test)
   foreach(benchmark benchmark_wal benchmark_keys benchmark_modes)
-    raftarium_unity(${benchmark})
     target_link_libraries(${benchmark} PRIVATE raftarium_commit raftarium_gui raftarium_tls raftarium_test_ports raftarium_warnings)
     target_compile_options(${benchmark} PRIVATE -UQT_NO_EMIT)
   endforeach()

@@ -21,16 +21,15 @@ ROOT = Path(__file__).resolve().parents[2]
 COMPILER, BUILD = sys.argv[1], Path(sys.argv[2])
 
 PROJECT = {
-    "CMakeLists.txt": """cmake_minimum_required(VERSION 3.25)
+    "CMakeLists.txt": """cmake_minimum_required(VERSION 4.4)
 project(Sample CXX)
 include(cmake/compiler_cache.cmake)
 include(cmake/optimization.cmake)
-include(cmake/unity.cmake)
 add_library(fast STATIC fast.cpp)
 target_compile_options(fast PRIVATE -O2 -fno-inline)
 raftarium_link_first(fast)
 add_executable(sample main.cpp other.cpp)
-raftarium_unity(sample)
+target_include_directories(sample PRIVATE .)
 target_precompile_headers(sample PRIVATE <cstdio> <value.h>)
 target_link_libraries(sample PRIVATE fast)
 target_link_options(sample PRIVATE -fuse-ld=mold)
@@ -43,6 +42,26 @@ target_link_options(sample PRIVATE -fuse-ld=mold)
 extern const char* (*fast)();
 int main() { int unused; std::printf("%d %s %s", kValue, __FILE__, fast()); }
 """,
+}
+
+# Both libraries use the same precompiled header, and a quick build optimizes only one of them.
+TWO_LEVELS = {
+    "CMakeLists.txt": """cmake_minimum_required(VERSION 4.4)
+project(Sample CXX)
+include(cmake/compiler_cache.cmake)
+include(cmake/optimization.cmake)
+set(RAFTARIUM_EMPTY_SOURCE ${PROJECT_SOURCE_DIR}/empty.cpp)
+add_library(headers STATIC empty.cpp)
+target_precompile_headers(headers PRIVATE <cstdio>)
+foreach(name fast other)
+  add_library(${name} STATIC ${name}.cpp)
+  target_precompile_headers(${name} REUSE_FROM headers)
+endforeach()
+raftarium_unoptimized(other)
+""",
+    "empty.cpp": "",
+    "fast.cpp": "static_assert(__OPTIMIZE__);\n",
+    "other.cpp": "#ifdef __OPTIMIZE__\n#pragma message(\"optimized\")\n#endif\n",
 }
 
 
@@ -58,10 +77,10 @@ class SampleProject(unittest.TestCase):
         self.assertEqual(done.returncode, status, done.stdout)
         return done.stdout
 
-    def configure(self, name: str, flags: str) -> Path:
+    def configure(self, name: str, flags: str, project: dict[str, str] = PROJECT) -> Path:
         checkout = self.folder / name
         shutil.copytree(ROOT / "packaging/cmake", checkout / "cmake")
-        for file, text in PROJECT.items():
+        for file, text in project.items():
             (checkout / file).write_text(text)
         self.call("cmake", "-GNinja", "-S", checkout, "-B", checkout / "build", f"-DCMAKE_CXX_COMPILER={COMPILER}",
                   f"-DCMAKE_CXX_FLAGS={flags}")
@@ -79,9 +98,7 @@ class SampleProject(unittest.TestCase):
         self.call("ccache", "--zero-stats")
         self.assertEqual(self.build_and_run(second), "1 main.cpp optimized")
         stats = dict(line.split("\t") for line in self.call("ccache", "--print-stats").splitlines())
-        # Clang 21 cannot relocate a precompiled header, so it shares only the source that uses none.
-        shares_headers = "clang version 21." not in self.call(COMPILER, "--version")
-        self.assertEqual((stats["direct_cache_hit"], stats["cache_miss"]), ("3", "0") if shares_headers else ("1", "2"))
+        self.assertEqual((stats["direct_cache_hit"], stats["cache_miss"]), ("3", "0"))
         self.assertIn("no work to do", self.call("ninja", "-C", second / "build"))
 
         # This uses the precompiled header of the deleted checkout.
@@ -89,6 +106,16 @@ class SampleProject(unittest.TestCase):
         self.assertEqual(self.build_and_run(second), "2 main.cpp optimized")
         (second / "value.h").write_text(PROJECT["value.h"].replace("1", "5"))
         self.assertEqual(self.build_and_run(second), "6 main.cpp optimized")
+
+    def test_a_quick_build_reuses_what_an_optimized_build_compiled(self) -> None:
+        checkout = self.configure("checkout", "-O2", TWO_LEVELS)
+        self.assertIn("message: optimized", self.call("ninja", "-C", checkout / "build"))
+        self.call("cmake", "-GNinja", "-S", checkout, "-B", checkout / "quick", f"-DCMAKE_CXX_COMPILER={COMPILER}",
+                  "-DCMAKE_CXX_FLAGS=-O2 -Werror", "-DRAFTARIUM_QUICK_BUILD=ON")
+        self.call("ccache", "--zero-stats")
+        self.call("ninja", "-C", checkout / "quick", "fast")
+        self.assertIn("\ncache_miss\t0\n", self.call("ccache", "--print-stats"))
+        self.assertNotRegex(self.call("ninja", "-C", checkout / "quick", "other"), "warning|message")
 
     def test_the_cache_hides_no_warning(self) -> None:
         lenient = self.configure("checkout", "-Wall")

@@ -251,7 +251,8 @@ class TestEstimate(unittest.TestCase):
 
     def test_protobuf_sources_have_a_weight_before_they_are_generated(self) -> None:
         with tempfile.TemporaryDirectory() as build:
-            batch = Path(build, "proto_unity_0.cpp")
+            batch = Path(build, "Unity/unity_0_cxx.cxx")
+            batch.parent.mkdir()
             batch.write_text('#include "../generated/a.pb.cc"\n#include "../generated/b.pb.cc"\n')
             self.assertEqual(source_kib(batch, Path(build)), 2 * MAX_GENERATED_KIB)
 

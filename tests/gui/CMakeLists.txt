@@ -123,7 +123,6 @@ set_tests_properties(test_two_screens test_export_scaled PROPERTIES LABELS gui)
 
 # Qt Quick Test: the views, driven with clicks and keys; its main is Qt's.
 add_executable(test_quick quick/main.cpp quick/bench.cpp quick/bench.h fake_cluster.h)
-raftarium_unity(test_quick)
 set_target_properties(test_quick PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 raftarium_moc(test_quick)
 target_link_libraries(test_quick PRIVATE raftarium_gui raftarium_synthetic Qt6::QuickTest raftarium_test_runner raftarium_test_flags raftarium_warnings)

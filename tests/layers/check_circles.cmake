@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Fails when files include each other in a circle. A header and its source count as one. Usage: cmake -DROOT=dir -P ...
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 file(GLOB_RECURSE files RELATIVE ${ROOT} ${ROOT}/cluster/*.h ${ROOT}/cluster/*.cpp ${ROOT}/gui/*.h ${ROOT}/gui/*.cpp)
 

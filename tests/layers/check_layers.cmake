@@ -2,7 +2,7 @@
 # Fails when a file includes from a layer it must not know. Usage: cmake -DROOT=dir -P check_layers.cmake
 # Also run with every build (target check_layers).
 
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 # layer: what it may include from, besides itself and what those may include.
 set(ALLOW_base "")

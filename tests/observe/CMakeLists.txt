@@ -1,6 +1,5 @@
 # The model cluster: other areas' tests link it too.
 add_library(raftarium_synthetic STATIC synthetic_cluster.cpp synthetic_evidence.cpp synthetic_storage.cpp)
-raftarium_unity(raftarium_synthetic)
 raftarium_link_first(raftarium_synthetic)
 target_precompile_headers(raftarium_synthetic REUSE_FROM raftarium_base)
 target_include_directories(raftarium_synthetic PUBLIC ${PROJECT_SOURCE_DIR})

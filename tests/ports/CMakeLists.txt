@@ -1,4 +1,3 @@
 add_library(raftarium_test_ports STATIC free_ports.cpp own_names.cpp slow_relay.cpp)
-raftarium_unity(raftarium_test_ports)
 target_include_directories(raftarium_test_ports PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(raftarium_test_ports PRIVATE raftarium_control raftarium_test_flags raftarium_test_runner raftarium_warnings)

@@ -1,6 +1,5 @@
 add_library(raftarium_sim STATIC clients.cpp cluster_checks.cpp faults.cpp history.cpp member.cpp network.cpp options.cpp
   sim_backend.cpp simulation.cpp trace_recorder.cpp)
-raftarium_unity(raftarium_sim)
 raftarium_link_first(raftarium_sim)
 target_precompile_headers(raftarium_sim REUSE_FROM raftarium_messages)
 target_link_libraries(raftarium_sim PUBLIC raftarium_node raftarium_observe raftarium_test_support PRIVATE raftarium_warnings)

@@ -56,10 +56,9 @@ public:
     base::Nanoseconds nextDueNs() const;  // max() if nothing waits
 
 private:
-    // Without initial values: clang 14 cannot yet use them in members of the class itself.
     template <typename T>
     struct Joined {
-        base::Nanoseconds atNs;
+        base::Nanoseconds atNs = 0;
         T value;
     };
     bool join(const telemetry::EventKind& kind, base::Nanoseconds now);

@@ -37,7 +37,7 @@ private:
     template <typename Before>
     struct Act {
         Event first;
-        TimeNs lastNs;  // no default value: Clang 14 crashes on one in a nested template inside std::optional
+        TimeNs lastNs = 0;
         Before before;
     };
     void add(FeedLine line, bool silence = false);

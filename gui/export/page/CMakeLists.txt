@@ -1,11 +1,12 @@
 # SPDX-License-Identifier: Apache-2.0
 # The player of pages, a project of its own for emscripten: ./dev player builds it (README.md here says how). The app and its tests
 # do not need it: they take resources/player, which is made from it.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(RaftariumPlayer LANGUAGES CXX)
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)
 set(ROOT ${CMAKE_CURRENT_SOURCE_DIR}/../../..)
 set(GENERATED ${CMAKE_BINARY_DIR}/generated)
 
