@@ -21,9 +21,21 @@
 
 namespace raftarium::load {
 
+using Steady = std::chrono::steady_clock;
+
+// How somebody else steers a generator, and looks on.
+struct Steering {
+    std::mutex mutex;
+    bool ending = false;
+    double ratePerSecond = 0;
+    LoadWindow window;
+    Histogram latency;  // of the window
+    Steady::time_point windowBegan = Steady::now();
+    base::Status status;
+};
+
 namespace {
 
-using Steady = std::chrono::steady_clock;
 namespace pb = etcdserverpb;
 
 constexpr std::int64_t kLookNs = 50'000'000;
@@ -56,17 +68,6 @@ struct Slot {
     pb::RangeResponse rangeResponse;
     pb::TxnResponse txnResponse;
     pb::LeaseGrantResponse grantResponse;
-};
-
-// How somebody else steers a generator, and looks on.
-struct Steering {
-    std::mutex mutex;
-    bool ending = false;
-    double ratePerSecond = 0;
-    LoadWindow window;
-    Histogram latency;  // of the window
-    Steady::time_point windowBegan = Steady::now();
-    base::Status status;
 };
 
 class Generator {

@@ -15,8 +15,6 @@ namespace raftarium::conformance {
 
 using namespace raftarium::raft;
 
-namespace {
-
 // Gives out the newest state of the state machine as its snapshot, whatever was compacted.
 class HistoryStorage : public MemoryStorage {
 public:
@@ -32,6 +30,8 @@ struct Member {
     std::deque<Message> appendWork;
     std::deque<Message> applyWork;
 };
+
+namespace {
 
 // Ends the command: its text is the command's output, even at log level none.
 struct CommandError {

@@ -7,15 +7,15 @@
 
 namespace raftarium::storage {
 
-namespace {
-
-constexpr std::size_t kSectorBytes = 512;
-
 struct Change {
     enum class Kind : std::uint8_t { write, resize } kind;
     std::uint64_t offset;  // or the new size
     std::string data;
 };
+
+namespace {
+
+constexpr std::size_t kSectorBytes = 512;
 
 void applyChange(std::string& content, const Change& change) {
     if (change.kind == Change::Kind::resize) {

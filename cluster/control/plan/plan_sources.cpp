@@ -167,8 +167,8 @@ base::Result<WritePlan> planCopy(const client::RangeReader& source, const CopyRe
                                  const Progress& progress) {
     if (auto valid = checkCopyRequest(request); !valid) return valid.error();
     WritePlan plan{request.move ? WritePlan::Operation::move : WritePlan::Operation::copy};
-    const std::vector<KeySet> sets =
-        request.only.empty() ? std::vector<KeySet>{{request.from, request.prefix}} : request.only;
+    std::vector<KeySet> sets = request.only;
+    if (sets.empty()) sets.push_back({request.from, request.prefix});
     // A copy of a/ to a/backup/ leaves a/backup/ out. Otherwise, each repetition would nest one level deeper.
     const bool skipsTarget = !request.move && !request.toOtherCluster && request.to.starts_with(request.from) &&
                              request.prefix && selects(sets, request.to);

@@ -9,7 +9,6 @@
 #include <utility>
 
 namespace raftarium::node {
-namespace {
 
 // What one publish() brought; never changed afterwards, so that subscribers read it without a lock.
 struct Batch {
@@ -17,6 +16,9 @@ struct Batch {
     std::uint64_t first = 0;  // sequences [first, last]
     std::uint64_t last = 0;
 };
+
+namespace {
+
 using BatchPtr = std::shared_ptr<const Batch>;
 
 std::uint64_t weightOf(const TelemetryEvent& event) {

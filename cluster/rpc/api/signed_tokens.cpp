@@ -25,6 +25,11 @@
 #include <vector>
 
 namespace raftarium::rpc {
+
+struct FreeKey {
+    void operator()(EVP_PKEY* key) const { EVP_PKEY_free(key); }
+};
+
 namespace {
 
 using Json = nlohmann::json;
@@ -36,9 +41,6 @@ constexpr std::size_t kTokenBytesMax = 16 << 10;
 constexpr int kTokenDepthMax = 16;
 constexpr int kTokenValuesMax = 1024;
 
-struct FreeKey {
-    void operator()(EVP_PKEY* key) const { EVP_PKEY_free(key); }
-};
 struct FreeBio {
     void operator()(BIO* bio) const { BIO_free(bio); }
 };

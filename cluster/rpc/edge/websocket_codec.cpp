@@ -3,17 +3,22 @@
 
 #include "cluster/rpc/edge/websocket_codec.h"
 
+// Asio uses fences, which ThreadSanitizer cannot model. The codec runs on one thread, so they do not matter.
+#pragma GCC diagnostic push
+#ifdef __SANITIZE_THREAD__
+#pragma GCC diagnostic ignored "-Wtsan"
+#endif
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/post.hpp>
 #include <boost/beast/core/bind_handler.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
 #include <boost/beast/websocket/stream.hpp>
+#pragma GCC diagnostic pop
 
 #include <algorithm>
 #include <functional>
 
 namespace raftarium::rpc {
-namespace {
 
 namespace asio = boost::asio;
 namespace beast = boost::beast;
@@ -73,6 +78,8 @@ private:
     std::shared_ptr<WebSocketState> m_state;
     std::function<void()> m_read;  // waits for input
 };
+
+namespace {
 
 // A context holds three file descriptors, so the codecs of a thread share one.
 std::shared_ptr<asio::io_context> sharedIoContext() {

@@ -183,10 +183,9 @@ void addItemHitArea(const Canvas& canvas, const DiskMoment& moment, const TapeIt
                                           .tooltip = QCoreApplication::translate("DiskView", "Show these records")});
         return;
     }
-    const observe::Subject entry =
-        item.hasEntries() ? observe::Subject(observe::EntryRef{item.first, item.term}) : observe::Subject();
+    observe::Subject entry, subject;
+    if (item.hasEntries()) subject = entry.emplace<observe::EntryRef>(item.first, item.term);
     addEntryLandmark(canvas.input, canvas.output, item.rect, moment.node->id, logEntryOf(moment, item));
-    observe::Subject subject = entry;
     if (item.record != nullptr && item.record->size > 0)
         subject = observe::WalRecordRef{moment.node->id, item.record->segment, item.record->offset};
     if (canvas.input.isSelected(subject) || canvas.input.isSelected(entry) || isEmphasized(canvas, moment, item))

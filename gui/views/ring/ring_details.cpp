@@ -18,13 +18,16 @@ namespace raftarium::gui {
 void RingScene::updateSelection(const ViewInput& input, const RingStyle& style) {
     const StageLooks& looks = style.looks;
     m_card.reset();
-    m_selection = looks.sheet || looks.scripted ? std::nullopt : m_describer.describe(input);
-    // A lesson selects entries too, and its own targets say what matters about them.
-    if (m_selection && !m_selection->flight &&
-        (m_overlay.hasCards() || input.options.pointsAt(observe::TargetKind::client)))
-        m_selection.reset();
+    m_selection.reset();
+    if (looks.sheet || looks.scripted) return;
+    m_selection = m_describer.describe(input);
     if (!m_selection) return;
     const std::optional<observe::Flight>& flight = m_selection->flight;
+    // A lesson selects entries too, and its own targets say what matters about them.
+    if (!flight && (m_overlay.hasCards() || input.options.pointsAt(observe::TargetKind::client))) {
+        m_selection.reset();
+        return;
+    }
     const bool isHeld = flight && flight->held;
     const auto waitsWithIt = [&](const observe::Flight& other) {
         return other.message.from == flight->message.from && other.message.to == flight->message.to &&
