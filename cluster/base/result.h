@@ -8,9 +8,11 @@
 #include "cluster/base/text.h"
 
 #include <cstdint>
+#include <expected>
 #include <memory>
 #include <optional>
 #include <string>
+#include <type_traits>
 #include <utility>
 #include <variant>
 
@@ -47,53 +49,42 @@ inline Error sayError(Errc code, Text text) {
     return {code, std::move(english), 0, std::make_shared<const Text>(std::move(text))};
 }
 
+// A Result wraps std::expected. It converts from an Error, and aborts if the wrong alternative is accessed.
 template <typename T>
 class [[nodiscard]] Result {
-public:
-    Result(T value) : m_state(std::in_place_index<0>, std::move(value)) {}
-    Result(Error error) : m_state(std::in_place_index<1>, std::move(error)) {}
+    using Value = std::conditional_t<std::is_void_v<T>, std::monostate, T>;
 
-    bool ok() const { return m_state.index() == 0; }
+public:
+    Result()
+        requires std::is_void_v<T>
+    = default;
+    Result(Value value) : m_state(std::in_place, std::move(value)) {}
+    Result(Error error) : m_state(std::unexpect, std::move(error)) {}
+
+    bool ok() const { return m_state.has_value(); }
     explicit operator bool() const { return ok(); }
 
-    T& value() & { return checked(); }
-    const T& value() const& { return const_cast<Result*>(this)->checked(); }
-    T&& value() && { return std::move(checked()); }
-    T& operator*() & { return checked(); }
-    const T& operator*() const& { return value(); }
-    T&& operator*() && { return std::move(checked()); }
-    T* operator->() { return &checked(); }
-    const T* operator->() const { return &value(); }
+    Value& value() & { return checked(); }
+    const Value& value() const& { return const_cast<Result*>(this)->checked(); }
+    Value&& value() && { return std::move(checked()); }
+    Value& operator*() & { return checked(); }
+    const Value& operator*() const& { return value(); }
+    Value&& operator*() && { return std::move(checked()); }
+    Value* operator->() { return &checked(); }
+    const Value* operator->() const { return &value(); }
 
     const Error& error() const {
         RAFTARIUM_CHECK(!ok());
-        return std::get<1>(m_state);
+        return m_state.error();
     }
 
 private:
-    T& checked() {
-        if (!ok()) base::checkFailed(__FILE__, __LINE__, "Result::value()", std::get<1>(m_state).text);
-        return std::get<0>(m_state);
+    Value& checked() {
+        if (!ok()) checkFailed(__FILE__, __LINE__, "Result::value()", m_state.error().text);
+        return *m_state;
     }
 
-    std::variant<T, Error> m_state;
-};
-
-template <>
-class [[nodiscard]] Result<void> {
-public:
-    Result() = default;
-    Result(Error error) : m_error(std::move(error)) {}
-
-    bool ok() const { return !m_error; }
-    explicit operator bool() const { return ok(); }
-    const Error& error() const {
-        RAFTARIUM_CHECK(!ok());
-        return *m_error;
-    }
-
-private:
-    std::optional<Error> m_error;
+    std::expected<Value, Error> m_state;
 };
 
 using Status = Result<void>;
