@@ -31,10 +31,10 @@ T readRaw(const char* p) {
 
 void putFixed32Le(std::string& out, std::uint32_t value) { putRaw(out, value); }
 void putFixed64Le(std::string& out, std::uint64_t value) { putRaw(out, value); }
-void putFixed64Be(std::string& out, std::uint64_t value) { putRaw(out, __builtin_bswap64(value)); }
+void putFixed64Be(std::string& out, std::uint64_t value) { putRaw(out, std::byteswap(value)); }
 std::uint32_t readFixed32Le(const char* p) { return readRaw<std::uint32_t>(p); }
 std::uint64_t readFixed64Le(const char* p) { return readRaw<std::uint64_t>(p); }
-std::uint64_t readFixed64Be(const char* p) { return __builtin_bswap64(readRaw<std::uint64_t>(p)); }
+std::uint64_t readFixed64Be(const char* p) { return std::byteswap(readRaw<std::uint64_t>(p)); }
 
 void putVarint(std::string& out, std::uint64_t value) {
     while (value >= 0x80) {

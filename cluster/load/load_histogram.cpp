@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <bit>
 #include <cmath>
-#include <cstdio>
+#include <format>
 #include <vector>
 
 namespace raftarium::load {
@@ -64,11 +64,8 @@ std::string Histogram::text() const {
     const std::uint64_t most = *std::max_element(rows.begin(), rows.end());
     std::string out;
     for (std::size_t row = 0; row < kRows; ++row) {
-        char line[96];
-        std::snprintf(line, sizeof line, "  %9.3f ms [%9llu] ",
-                      static_cast<double>(step) * static_cast<double>(row + 1) / 1e6,
-                      static_cast<unsigned long long>(rows[row]));
-        out += line;
+        const double upperMs = static_cast<double>(step) * static_cast<double>(row + 1) / 1e6;
+        out += std::format("  {:9.3f} ms [{:9}] ", upperMs, rows[row]);
         out.append(static_cast<std::size_t>(40 * rows[row] / most), '|');
         out += '\n';
     }

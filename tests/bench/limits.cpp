@@ -11,6 +11,7 @@
 #include <lmdb.h>
 
 #include <algorithm>
+#include <bit>
 #include <chrono>
 #include <cstdio>
 #include <cstring>
@@ -59,7 +60,7 @@ double lmdbPutsPerSecond(const std::string& directory) {
         mdb_dbi_open(txn, nullptr, 0, &dbi);
         for (int i = 0; i < 10'000; ++i, ++count) {
             char key[17] = {};
-            const std::uint64_t big = __builtin_bswap64(count);
+            const std::uint64_t big = std::byteswap(count);
             std::memcpy(key, &big, sizeof big);
             MDB_val k{sizeof key, key};
             MDB_val v{value.size(), const_cast<char*>(value.data())};

@@ -18,7 +18,7 @@
 #include "tests/observe/synthetic_cluster.h"
 
 #include <benchmark/benchmark.h>
-#include <cstdio>
+#include <format>
 #include <string>
 #include <vector>
 
@@ -28,11 +28,7 @@ namespace {
 
 constexpr std::size_t kValueBytes = 256;
 
-std::string keyOf(std::uint64_t n) {
-    char text[24];
-    std::snprintf(text, sizeof text, "%08llu", static_cast<unsigned long long>(n));
-    return text;
-}
+std::string keyOf(std::uint64_t n) { return std::format("{:08}", n); }
 
 std::string putPayload(std::uint64_t n) {
     etcdserverpb::PutRequest put;

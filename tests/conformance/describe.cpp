@@ -6,7 +6,7 @@
 #include "cluster/base/coding.h"
 #include "cluster/raft/raw_node.h"
 
-#include <cstdio>
+#include <format>
 
 namespace raftarium::conformance {
 
@@ -36,9 +36,7 @@ std::string quoted(std::string_view text) {
                 break;
             default:
                 if (static_cast<unsigned char>(c) < 0x20 || c == 0x7f) {
-                    char hex[8];
-                    std::snprintf(hex, sizeof hex, "\\x%02x", static_cast<unsigned char>(c));
-                    out += hex;
+                    out += std::format("\\x{:02x}", static_cast<unsigned char>(c));
                 } else {
                     out += c;
                 }

@@ -7,28 +7,28 @@
 #include "cluster/exercise/puzzle/game.h"
 #include "cluster/lesson/fact_tables.h"
 
-#include <sstream>
+#include <format>
 #include <string>
 
 namespace raftarium::exercise::fixtures {
 
 inline std::string summaryOf(const Position& position) {
     const observe::ClusterState& state = position.state;
-    std::ostringstream out;
+    std::string out;
     for (const observe::NodeState* node : lesson::fact_tables::members(state)) {
-        out << node->name << " process " << static_cast<int>(node->process) << " role " << static_cast<int>(node->role)
-            << " term " << node->term << " vote " << state.nameOf(node->votedFor) << " commit " << node->log.commitIndex
-            << " revision " << node->revision << " log";
+        out += std::format("{} process {} role {} term {} vote {} commit {} revision {} log", node->name,
+                           static_cast<int>(node->process), static_cast<int>(node->role), node->term,
+                           state.nameOf(node->votedFor), node->log.commitIndex, node->revision);
         for (std::uint64_t index = node->log.firstIndex; index <= node->log.lastIndex; ++index)
             if (const observe::LogEntry* const entry = node->log.find(index))
-                out << ' ' << entry->term << entry->operation->key << entry->operation->value;
-        out << '\n';
+                out += std::format(" {}{}{}", entry->term, entry->operation->key, entry->operation->value);
+        out += '\n';
     }
     for (const observe::ClientStatus& client : state.clients)
-        out << client.name << " phase " << static_cast<int>(client.phase) << " revision " << client.revision << '\n';
-    for (const LabeledMove& legal : position.legal) out << legal.move.line() << ' ' << legal.detail.en << "; ";
-    for (const GoalResult& goal : position.goals) out << goal.reason.en << ' ';
-    return out.str();
+        out += std::format("{} phase {} revision {}\n", client.name, static_cast<int>(client.phase), client.revision);
+    for (const LabeledMove& legal : position.legal) out += std::format("{} {}; ", legal.move.line(), legal.detail.en);
+    for (const GoalResult& goal : position.goals) out += goal.reason.en + ' ';
+    return out;
 }
 
 }  // namespace raftarium::exercise::fixtures

@@ -17,6 +17,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
+#include <format>
 #include <fstream>
 #include <sstream>
 #include <string>
@@ -32,30 +33,30 @@ using namespace raftarium;
 
 namespace {
 
-char where[256];
+std::string where;
 
 // The core's own checks end the process.
 void onAbort(int) {
     char text[320];
-    const int length = std::snprintf(text, sizeof text, "caught by the core's own checks, %s\n", where);
-    if (length > 0) static_cast<void>(!write(STDOUT_FILENO, text, static_cast<std::size_t>(length)));
+    const char* const end = std::format_to_n(text, sizeof text, "caught by the core's own checks, {}\n", where).out;
+    static_cast<void>(!write(STDOUT_FILENO, text, static_cast<std::size_t>(end - text)));
     _exit(1);
 }
 
 int caught(const std::string& by, const std::string& text) {
-    std::printf("caught by %s, %s: %s\n", by.c_str(), where, text.substr(0, text.find('\n')).c_str());
+    std::printf("caught by %s, %s: %s\n", by.c_str(), where.c_str(), text.substr(0, text.find('\n')).c_str());
     return 1;
 }
 
 int scenarios() {
-    std::snprintf(where, sizeof where, "read after a repeated context");
+    where = "read after a repeated context";
     if (const auto fault = raft::testing::readAfterRepeatedContext()) return caught("a directed scenario", *fault);
     return 0;
 }
 
 int core(std::uint64_t seeds, std::uint64_t from) {
     for (std::uint64_t seed = from; seed < from + seeds; ++seed) {
-        std::snprintf(where, sizeof where, "seed %llu", static_cast<unsigned long long>(seed));
+        where = std::format("seed {}", seed);
         const auto result = raft::testing::Simulation(raft::testing::optionsOfSeed(seed)).run();
         if (result.fault) return caught("the core simulation", *result.fault);
     }
@@ -64,7 +65,7 @@ int core(std::uint64_t seeds, std::uint64_t from) {
 
 int cluster(std::uint64_t seeds) {
     for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
-        std::snprintf(where, sizeof where, "seed %llu", static_cast<unsigned long long>(seed));
+        where = std::format("seed {}", seed);
         const sim::Result result = sim::simulate(sim::optionsOfSeed(seed));
         if (result.fault) return caught(result.fault->check, result.fault->text);
     }
@@ -76,7 +77,7 @@ int lights(std::uint64_t seeds, std::uint64_t from) {
     static constexpr const char* kLights[] = {"election safety",     "leader append-only",   "log matching",
                                               "leader completeness", "state machine safety", "linearizability"};
     for (std::uint64_t seed = from; seed < from + seeds; ++seed) {
-        std::snprintf(where, sizeof where, "seed %llu", static_cast<unsigned long long>(seed));
+        where = std::format("seed {}", seed);
         std::fflush(stdout);
         const pid_t child = fork();
         if (child == 0) {
@@ -109,7 +110,7 @@ int transcripts(const std::string& directory) {
         if (entry.path().extension() == ".txt") files.push_back(entry.path());
     std::sort(files.begin(), files.end());
     for (const auto& file : files) {
-        std::snprintf(where, sizeof where, "%s", file.filename().c_str());
+        where = file.filename();
         std::stringstream text;
         text << std::ifstream(file).rdbuf();
         const auto parsed = conformance::parseTranscript(text.str());

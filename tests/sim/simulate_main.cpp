@@ -11,6 +11,7 @@
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
+#include <format>
 #include <optional>
 #include <string>
 #include <unistd.h>
@@ -20,17 +21,17 @@ using namespace raftarium;
 namespace {
 
 volatile std::uint64_t currentSeed = 0;
-char replayText[512];
+std::string replayText;
 
 // A broken invariant of the program itself ends the process; the seed must not be lost with it.
 void onAbort(int) {
     char text[640];
-    const int length = std::snprintf(text, sizeof text,
-                                     "seed %llu: violation of invariant: a check inside the program failed (above)\n"
-                                     "replay: %s--seed %llu\n",
-                                     static_cast<unsigned long long>(currentSeed), replayText,
-                                     static_cast<unsigned long long>(currentSeed));
-    if (length > 0) static_cast<void>(!write(STDOUT_FILENO, text, static_cast<std::size_t>(length)));
+    const std::uint64_t seed = currentSeed;
+    const auto written = std::format_to_n(text, sizeof text,
+                                          "seed {0}: violation of invariant: a check inside the program failed "
+                                          "(above)\nreplay: {1}--seed {0}\n",
+                                          seed, replayText);
+    static_cast<void>(!write(STDOUT_FILENO, text, static_cast<std::size_t>(written.out - text)));
     _exit(1);
 }
 
@@ -88,7 +89,7 @@ int main(int argc, char** argv) {
     CLI11_PARSE(app, argc, argv);
     if (longCount > 0 && std::getenv("RAFTARIUM_LONG") != nullptr) count = longCount;
     if (!replayWith.ends_with(' ')) replayWith += ' ';
-    std::snprintf(replayText, sizeof replayText, "%s", replayWith.c_str());
+    replayText = replayWith;
     base::setAuditsEnabled(true);
     std::signal(SIGABRT, onAbort);
     if (single) return runOne(*single, trace);

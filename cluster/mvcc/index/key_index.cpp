@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cstring>
 #include <span>
 #include <utility>
@@ -32,7 +33,7 @@ std::uint64_t headOf(std::string_view key, std::size_t skip) {
     } else {
         std::memcpy(&head, rest.data(), rest.size());
     }
-    return __builtin_bswap64(head);
+    return std::byteswap(head);
 }
 
 std::size_t sharedPrefix(std::string_view a, std::string_view b) {
@@ -53,7 +54,7 @@ void sortByHead(std::span<SortItem> items) {
     std::uint64_t differing = 0;
     for (const SortItem& item : items) differing |= item.head ^ items.front().head;
     if (differing == 0) return;
-    const int shift = (63 - __builtin_clzll(differing)) / 8 * 8;
+    const int shift = (63 - std::countl_zero(differing)) / 8 * 8;
     const auto digitOf = [shift](const SortItem& item) { return (item.head >> shift) & 0xff; };
     std::array<std::size_t, 256> next{}, end{};
     for (const SortItem& item : items) ++end[digitOf(item)];

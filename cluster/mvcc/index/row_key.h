@@ -8,6 +8,7 @@
 
 #include "cluster/mvcc/index/revision.h"
 
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <cstring>
@@ -34,7 +35,7 @@ public:
 
 private:
     static void write(char* to, std::int64_t value) {
-        const std::uint64_t bigEndian = __builtin_bswap64(static_cast<std::uint64_t>(value));
+        const std::uint64_t bigEndian = std::byteswap(static_cast<std::uint64_t>(value));
         std::memcpy(to, &bigEndian, sizeof bigEndian);
     }
 

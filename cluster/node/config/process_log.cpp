@@ -11,8 +11,8 @@
 
 #include <chrono>
 #include <cstdio>
-#include <ctime>
 #include <filesystem>
+#include <format>
 
 namespace raftarium::node {
 namespace {
@@ -29,16 +29,9 @@ spdlog::level::level_enum levelOf(const std::string& name) {
 class JsonFormatter final : public spdlog::formatter {
 public:
     void format(const spdlog::details::log_msg& message, spdlog::memory_buf_t& out) override {
-        const auto since = std::chrono::duration_cast<std::chrono::microseconds>(message.time.time_since_epoch());
-        const std::time_t seconds = since.count() / 1'000'000;
-        std::tm parts = {};
-        gmtime_r(&seconds, &parts);
-        char date[32];
-        const std::size_t length = std::strftime(date, sizeof date, "%Y-%m-%dT%H:%M:%S", &parts);
-        char fraction[16];
-        std::snprintf(fraction, sizeof fraction, ".%06dZ", static_cast<int>(since.count() % 1'000'000));
+        const auto time = std::chrono::floor<std::chrono::microseconds>(message.time);
         const nlohmann::ordered_json line = {{"level", nameOf(message.level)},
-                                             {"ts", std::string(date, length) + fraction},
+                                             {"ts", std::format("{:%FT%TZ}", time)},
                                              {"msg", std::string(message.payload.data(), message.payload.size())}};
         const std::string text = line.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + '\n';
         out.append(text.data(), text.data() + text.size());

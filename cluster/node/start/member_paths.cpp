@@ -3,8 +3,7 @@
 
 #include "cluster/node/start/member_paths.h"
 
-#include <cinttypes>
-#include <cstdio>
+#include <format>
 
 namespace raftarium::node {
 
@@ -14,9 +13,7 @@ std::string parentOf(const std::string& path) {
 }
 
 std::string receivedDatabase(const std::string& snapshotDirectory, raft::Index index) {
-    char name[64];
-    std::snprintf(name, sizeof name, "/%016" PRIx64 ".snap.db", index);
-    return snapshotDirectory + name;
+    return std::format("{}/{:016x}.snap.db", snapshotDirectory, index);
 }
 
 MemberPaths memberPaths(const Config& config) {

@@ -6,7 +6,7 @@
 #include "cluster/base/coding.h"
 
 #include <algorithm>
-#include <cstdio>
+#include <format>
 #include <string_view>
 #include <utility>
 
@@ -36,12 +36,8 @@ base::Text withNames(base::Text said, const ClusterState& state) {
 }
 
 std::string milliseconds(TimeNs time) {
-    char buffer[32];
-    if (time >= 10'000'000 || time % 1'000'000 == 0)
-        std::snprintf(buffer, sizeof buffer, "%lld", static_cast<long long>(time / 1'000'000));
-    else
-        std::snprintf(buffer, sizeof buffer, "%.1f", static_cast<double>(time) / 1e6);
-    return buffer;
+    if (time >= 10'000'000 || time % 1'000'000 == 0) return std::to_string(time / 1'000'000);
+    return std::format("{:.1f}", static_cast<double>(time) / 1e6);
 }
 
 std::string namesOf(const ClusterState& state, const std::vector<NodeId>& ids) {

@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include <cstdio>
+#include <format>
 #include <unistd.h>
 
 namespace raftarium::tools {
@@ -46,11 +47,8 @@ nlohmann::ordered_json percentilesJson(const load::Histogram& histogram) {
 }
 
 std::string reportText(const load::LoadSpec& spec, const load::LoadReport& report) {
-    char line[200];
-    std::snprintf(line, sizeof line, "%llu in %.2f s: %.0f per second; errors: %llu\n",
-                  static_cast<unsigned long long>(report.operations), report.seconds, report.perSecond(),
-                  static_cast<unsigned long long>(report.errors));
-    std::string out = std::string(load::loadKindName(spec.kind)) + ": " + line;
+    std::string out = std::format("{}: {} in {:.2f} s: {:.0f} per second; errors: {}\n", load::loadKindName(spec.kind),
+                                  report.operations, report.seconds, report.perSecond(), report.errors);
     if (!report.firstError.empty()) out += "first error: " + report.firstError + "\n";
     if (spec.kind == load::LoadKind::watch) out += "watch events: " + std::to_string(report.watchEvents) + "\n";
     for (const std::string& each : report.unreachable) out += "skipped: " + each + "\n";

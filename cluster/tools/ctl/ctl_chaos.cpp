@@ -11,6 +11,7 @@
 #include <atomic>
 #include <csignal>
 #include <cstdio>
+#include <format>
 #include <random>
 
 namespace raftarium::tools {
@@ -24,8 +25,7 @@ struct ChaosArguments {
 };
 
 std::string lineOf(const control::ChaosAct& act, const std::string& cluster) {
-    char at[32];
-    std::snprintf(at, sizeof at, "%8.1f s  ", static_cast<double>(act.atMs) / 1000);
+    const std::string at = std::format("{:8.1f} s  ", static_cast<double>(act.atMs) / 1000);
     return at + control::printAction(act.action, {cluster, {}});
 }
 

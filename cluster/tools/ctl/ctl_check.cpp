@@ -13,6 +13,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
+#include <format>
 #include <unistd.h>
 #include <utility>
 
@@ -184,9 +185,7 @@ base::Status checkDatascale(const Commands& commands, const CheckArguments& argu
             return said;
         return failed();
     }
-    char line[80];
-    std::snprintf(line, sizeof line, "PASS: Approximate system memory used : %.2f MB.\n", used);
-    return print(std::string(line));
+    return print(std::format("PASS: Approximate system memory used : {:.2f} MB.\n", used));
 }
 
 }  // namespace
@@ -211,21 +210,15 @@ void addCheckCommands(Commands& commands) {
 PerfVerdict judgePerf(const load::LoadReport& report, double wanted) {
     const double perSecond = report.perSecond(), slowest = static_cast<double>(report.latency.maxNs()) / 1e9,
                  deviation = report.latency.deviationNs() / 1e9;
-    const auto line = [](const char* format, double value) {
-        char text[120];
-        std::snprintf(text, sizeof text, format, value);
-        return std::string(text);
-    };
     PerfVerdict out{report.errors == 0 && perSecond > 0.9 * wanted && slowest <= 0.5 && deviation <= 0.1, {}};
     if (report.errors > 0)
         out.text =
             "FAIL: too many errors\nFAIL: ERROR(" + report.firstError + ") -> " + std::to_string(report.errors) + "\n";
-    out.text += line(
-        perSecond > 0.9 * wanted ? "PASS: Throughput is %.0f writes/s\n" : "FAIL: Throughput too low: %.0f writes/s\n",
-        perSecond);
-    out.text +=
-        line(slowest <= 0.5 ? "PASS: Slowest request took %fs\n" : "Slowest request took too long: %fs\n", slowest);
-    out.text += line(deviation <= 0.1 ? "PASS: Stddev is %fs\n" : "Stddev too high: %fs\n", deviation);
+    out.text += std::format("{} {:.0f} writes/s\n",
+                            perSecond > 0.9 * wanted ? "PASS: Throughput is" : "FAIL: Throughput too low:", perSecond);
+    out.text += std::format("{} {:f}s\n",
+                            slowest <= 0.5 ? "PASS: Slowest request took" : "Slowest request took too long:", slowest);
+    out.text += std::format("{} {:f}s\n", deviation <= 0.1 ? "PASS: Stddev is" : "Stddev too high:", deviation);
     out.text += out.passed ? "PASS\n" : "FAIL\n";
     return out;
 }

@@ -9,7 +9,7 @@
 #include "cluster/tools/ctl/ctl_format_protobuf.h"
 #include "cluster/tools/ctl/ctl_text.h"
 
-#include <cstdio>
+#include <format>
 
 namespace raftarium::tools {
 namespace {
@@ -335,8 +335,7 @@ Formatter::Text Formatter::endpointHealth(const std::vector<EndpointHealth>& all
 
 Formatter::Text Formatter::snapshotStatus(const storage::SnapshotStatus& status) const {
     if (m_format == Format::protobuf) return protobuf::unsupported();
-    char hash[16];
-    std::snprintf(hash, sizeof hash, "%x", status.hash);  // without leading zeros, as etcdctl
+    const std::string hash = std::format("{:x}", status.hash);  // without leading zeros, as etcdctl
     const std::vector<std::string> row{hash, std::to_string(status.revision), std::to_string(status.totalKey),
                                        humanBytes(status.totalSize)};
     switch (m_format) {

@@ -18,6 +18,7 @@
 
 #include <algorithm>
 #include <cstdio>
+#include <format>
 #include <fstream>
 #include <map>
 
@@ -190,9 +191,8 @@ base::Status soak(const LessonArguments& arguments) {
             options.pauseMs = arguments.talkSeconds * 1000;
             const base::Nanoseconds begin = clock.monotonicNow();
             const auto answers = lesson::runHeadless(one, options);
-            char seconds[32];
-            std::snprintf(seconds, sizeof seconds, "%.1f",
-                          static_cast<double>(clock.monotonicNow() - begin) / static_cast<double>(base::kSecond));
+            const std::string seconds = std::format(
+                "{:.1f}", static_cast<double>(clock.monotonicNow() - begin) / static_cast<double>(base::kSecond));
             const std::string line = one.name + " " + (answers ? seconds : "failed: " + answers.error().text);
             failures += answers ? 0 : 1;
             ++done[one.name];

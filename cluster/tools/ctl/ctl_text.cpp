@@ -10,8 +10,8 @@
 #include <charconv>
 #include <clocale>
 #include <cmath>
-#include <cstdio>
 #include <cwchar>
+#include <format>
 
 namespace raftarium::tools {
 namespace {
@@ -50,12 +50,6 @@ void appendUtf8(std::uint32_t point, std::string& out) {
         out += static_cast<char>(0xF0 | (point >> 18 & 7));
         more(12), more(6), more(0);
     }
-}
-
-std::string formatted(const char* format, double value) {
-    std::array<char, 64> buffer;
-    std::snprintf(buffer.data(), buffer.size(), format, value);
-    return buffer.data();
 }
 
 std::string withoutTrailingZeros(std::string text) {
@@ -129,7 +123,7 @@ std::string humanBytes(std::uint64_t bytes) {
     auto value = static_cast<double>(bytes);
     const auto exponent = static_cast<std::size_t>(std::floor(std::log(value) / std::log(1000.0)));
     value = std::floor(value / std::pow(1000.0, static_cast<double>(exponent)) * 10 + 0.5) / 10;
-    return formatted(value < 10 ? "%.1f " : "%.0f ", value) + kUnits[exponent];
+    return std::format("{:.{}f} {}", value, value < 10 ? 1 : 0, kUnits[exponent]);
 }
 
 std::string goDuration(std::int64_t ns) {
@@ -137,13 +131,13 @@ std::string goDuration(std::int64_t ns) {
     if (ns < 0) return "-" + goDuration(-ns);
     const auto value = static_cast<double>(ns);
     if (ns < 1'000) return std::to_string(ns) + "ns";
-    if (ns < 1'000'000) return withoutTrailingZeros(formatted("%.3f", value / 1e3)) + "\u00b5s";
-    if (ns < 1'000'000'000) return withoutTrailingZeros(formatted("%.6f", value / 1e6)) + "ms";
+    if (ns < 1'000'000) return withoutTrailingZeros(std::format("{:.3f}", value / 1e3)) + "\u00b5s";
+    if (ns < 1'000'000'000) return withoutTrailingZeros(std::format("{:.6f}", value / 1e6)) + "ms";
     const std::int64_t minutes = ns / 60'000'000'000;
     std::string out;
     if (minutes >= 60) out += std::to_string(minutes / 60) + "h";
     if (minutes > 0) out += std::to_string(minutes % 60) + "m";
-    return out + withoutTrailingZeros(formatted("%.9f", static_cast<double>(ns % 60'000'000'000) / 1e9)) + "s";
+    return out + withoutTrailingZeros(std::format("{:.9f}", static_cast<double>(ns % 60'000'000'000) / 1e9)) + "s";
 }
 
 std::optional<std::int64_t> parseDuration(std::string_view text) {

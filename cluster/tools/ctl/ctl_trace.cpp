@@ -24,8 +24,8 @@
 #include <atomic>
 #include <chrono>
 #include <csignal>
-#include <cstdio>
 #include <ctime>
+#include <format>
 #include <mutex>
 #include <optional>
 #include <poll.h>
@@ -57,9 +57,8 @@ std::string timeOfDay(std::int64_t wallNs) {
 // "   12.345 s  n2 won the election ..."
 std::string feedText(observe::TimeNs atNs, const std::string& text, const Origin& origin) {
     const observe::TimeNs sinceNs = atNs - origin.beginNs;
-    std::array<char, 32> at;
-    std::snprintf(at.data(), at.size(), "%10.3f s  ", static_cast<double>(sinceNs) / 1e9);
-    return at.data() + (origin.wallNs ? timeOfDay(*origin.wallNs + sinceNs) : std::string()) + text + "\n";
+    const std::string at = std::format("{:10.3f} s  ", static_cast<double>(sinceNs) / 1e9);
+    return at + (origin.wallNs ? timeOfDay(*origin.wallNs + sinceNs) : std::string()) + text + "\n";
 }
 
 observe::Evidence evidenceOf(const observe::ClusterState& state, observe::NodeId id) {

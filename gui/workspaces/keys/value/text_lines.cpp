@@ -9,7 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include <algorithm>
-#include <cstdio>
+#include <format>
 
 namespace raftarium::gui {
 
@@ -79,9 +79,7 @@ std::vector<std::string> hexValueLines(std::string_view bytes, std::size_t perLi
     std::vector<std::string> lines;
     lines.reserve(bytes.size() / perLine + 1);
     for (std::size_t at = 0; at < bytes.size(); at += perLine) {
-        char offset[24];
-        const int length = std::snprintf(offset, sizeof offset, "%06zx  ", at);
-        std::string line(offset, static_cast<std::size_t>(length));
+        std::string line = std::format("{:06x}  ", at);
         const std::string_view part = bytes.substr(at, perLine);
         for (std::size_t i = 0; i < perLine; ++i) {
             const auto byte = static_cast<std::uint8_t>(i < part.size() ? part[i] : 0);
