@@ -8,9 +8,8 @@ channels:
 dependencies:
   # Tools
   - ccache
-  - clangxx
-  - cmake>=3.25
-  - cxx-compiler
+  - cmake>=4.4
+  - gxx=16
   - mold
   - ninja
   - pkg-config
@@ -49,6 +48,7 @@ dependencies:
   - git
   - grpcio
   - h2
+  - nodejs>=26
   - protobuf
   - qrcode
   - xdotool

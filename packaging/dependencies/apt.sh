@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # ./dev sources these functions, which install the groups of packages in packaging/debian-packages.txt.
 
-# These versions tell a distribution that is too old, such as Ubuntu 22.04, from one that only lacks packages.
-declare -A min_version=([cmake]=3.25 [qt6-base-dev]=6.4.2)
+# These versions tell a distribution that is too old, such as Debian 12, from one that only lacks packages.
+declare -A min_version=([g++]=4:${min_gcc:?} [cmake]=${min_cmake:?} [qt6-base-dev]=6.4.2)
 apt_error=''  # why apt_install last failed
 sudo_denied='' apt_updated=''
 
@@ -27,6 +27,10 @@ missing_packages() {
   installed=$(dpkg-query -W -f '${db:Status-Status} ${Package} ${Version}\n' 2>/dev/null | sed -n 's/^installed //p' | recent_packages)
   while read -r group names purpose; do
     [[ " $* " == *" $group "* ]] || continue
+    case $names in  # these may come from elsewhere
+      g++) ! find_gcc >/dev/null || continue ;;
+      cmake) ! has_recent_cmake || continue ;;
+    esac
     for name in ${names//|/ }; do
       if has_line "$installed" "$name"; then continue 2; fi
     done
@@ -113,7 +117,7 @@ need() {
     grep -q "^$group " packaging/debian-packages.txt ||
       die "\"$group\" is not a group of packages. The groups are: $(awk '!/^#/ && !seen[$1]++ { print $1 }' packaging/debian-packages.txt | paste -sd ' ')"
     case $group in
-      browser | clang | test) optional+=("$group") ;;
+      browser | test) optional+=("$group") ;;
       *) required+=("$group") ;;
     esac
   done

@@ -11,11 +11,11 @@ cached() { sed -n "s/^$2:[A-Z]*=//p" "$1/CMakeCache.txt" 2>/dev/null || true; }
 # Prints what the system lacks, however its libraries were installed.
 missing_from_system() {
   local program trial
-  for program in cmake ninja python3; do
+  for program in ninja python3; do
     command -v "$program" >/dev/null || { echo "  $program is not installed"; return 0; }
   done
   trial=$(mktemp -d)
-  cmake -S . -B "$trial" -G Ninja >"$trial/log" 2>&1 || { echo "  CMake reports:"; sed -n '/^CMake Error/,$s/^  /    /p' "$trial/log" | sed -n '/[^ ]/p'; }
+  CXX=$(find_gcc) cmake -S . -B "$trial" -G Ninja >"$trial/log" 2>&1 || { echo "  CMake reports:"; sed -n '/^CMake Error/,$s/^  /    /p' "$trial/log" | sed -n '/[^ ]/p'; }
   rm -rf "$trial"
 }
 
@@ -23,6 +23,12 @@ missing_from_system() {
 use_system() {
   local missing
   apt_install all build run && return 0
+  missing=$(toolchain_problem)
+  if [[ -n $missing ]]; then
+    [[ ${RAFTARIUM_DEPS:-} == system ]] || missing+=", so the tools and libraries come from conda-forge"
+    say "$missing."
+    return 1
+  fi
   [[ ! -f $1/build.ninja || -n $(cached "$1" RAFTARIUM_ENVIRONMENT) ]] || return 0
   missing=$(missing_from_system)
   [[ -n $missing ]] || return 0
@@ -38,8 +44,8 @@ offer_choices() {
   die "$1. Nothing was built. Choose one of these:
   * Without root: $with_conda${RAFTARIUM_DEPS:+ with RAFTARIUM_DEPS=conda}.
     The dependencies then come from conda-forge: ${conda_size:?}.
-  * With the system's packages (RAFTARIUM_DEPS=system): on Debian 12+ or Ubuntu 24.04+, root can install any that are missing with
-    \"./dev need build run\". Elsewhere, install the equivalents of those two groups in packaging/debian-packages.txt.
+  * With the system's packages (RAFTARIUM_DEPS=system): install GCC ${min_gcc:?} and CMake ${min_cmake:?}. On Debian or Ubuntu, root can then
+    add the rest with \"./dev need build run\". Elsewhere, install the equivalents of those two groups in packaging/debian-packages.txt.
   * In a container, with Docker or Podman: run \"packaging/in_container.sh run\". The app opens in a browser tab."
 }
 
@@ -49,7 +55,7 @@ use_conda() {
     create_conda_environment
   fi
   environment=$(conda_folder)
-  export PATH=$environment/bin:$PATH
+  export PATH=$environment/bin:$PATH CXX=$environment/bin/g++
   # These would mix the libraries of another Qt or environment into ours.
   unset CONDA_PREFIX LD_LIBRARY_PATH PKG_CONFIG_PATH PYTHONHOME PYTHONPATH QML_IMPORT_PATH QML2_IMPORT_PATH QT_PLUGIN_PATH
 }
@@ -63,18 +69,31 @@ prefers_conda() {
   fi
 }
 
-# Provides the dependencies of a build directory, and empties it if it was configured with others: choose_dependencies BUILD
+# Sets CXX to a recent GCC, if there is one. A build directory keeps its compiler unless CXX names another: choose_compiler BUILD
+choose_compiler() {
+  local previous='' found
+  [[ -n $(cached "$1" RAFTARIUM_ENVIRONMENT) ]] || previous=$(cached "$1" CMAKE_CXX_COMPILER)
+  found=$(find_gcc "$previous") || return 0
+  [[ -z ${CXX:-} ]] || is_at_least "$(gcc_version "$CXX")" "$min_gcc" || say "Ignoring CXX=$CXX, because it is not GCC $min_gcc or newer."
+  export CXX=$found
+}
+
+toolchain_id() { echo "$CXX $(gcc_version "$CXX"), CMake $(cmake_version)"; }
+
+# Provides the tools and libraries of a build directory, and empties it if it was configured with others: choose_dependencies BUILD
 choose_dependencies() {
   [[ -z $dependencies_chosen ]] || return 0
   dependencies_chosen=1
+  choose_compiler "$1"
   case ${RAFTARIUM_DEPS:-} in
     conda) use_conda ;;
     system) use_system "$1" || offer_choices "RAFTARIUM_DEPS=system allows only the system's packages" ;;
     '') if prefers_conda "$1" || ! use_system "$1"; then use_conda; fi ;;
     *) die "RAFTARIUM_DEPS=$RAFTARIUM_DEPS: expected conda or system" ;;
   esac
-  if [[ -f $1/CMakeCache.txt && $(cached "$1" RAFTARIUM_ENVIRONMENT) != "$environment" ]]; then
-    say "Rebuilding $1, because it was built with other libraries."
+  [[ -n $environment ]] || choose_compiler "$1"  # apt may just have installed one
+  if [[ -f $1/CMakeCache.txt && "$(cached "$1" RAFTARIUM_ENVIRONMENT) $(cached "$1" RAFTARIUM_TOOLCHAIN)" != "$environment $(toolchain_id)" ]]; then
+    say "Rebuilding $1, because it was built with other tools or libraries."
     rm -rf "$1"
   fi
 }

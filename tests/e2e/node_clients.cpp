@@ -29,34 +29,12 @@ QString makeStubs(const QString& folder) {
     return runProgram(QStringLiteral("protoc"), arguments).exitCode == 0 ? folder : QString();
 }
 
-// Where npm put etcd3; empty if it could not. The build's folder keeps it for the next time.
-QString installEtcd3(QByteArray& why) {
-    const QString folder = QFileInfo(qEnvironmentVariable("RAFTARIUM_BIN") + QLatin1String("/..")).canonicalFilePath() +
-                           QLatin1String("/tests/npm");
-    if (QStandardPaths::findExecutable(QStringLiteral("node")).isEmpty() ||
-        QStandardPaths::findExecutable(QStringLiteral("npm")).isEmpty()) {
-        why = "node and npm are not installed";
-        return {};
-    }
-    if (!QDir().mkpath(folder)) return {};
-    writeFile(folder + QLatin1String("/package.json"),
-              contentOf(raftarium::test::sourcePath(QStringLiteral("tests/e2e/clients/package.json"))));
-    const Output installed =
-        runProgram(QStringLiteral("npm"),
-                   {QStringLiteral("install"), QStringLiteral("--prefix"), folder, QStringLiteral("--no-package-lock"),
-                    QStringLiteral("--ignore-scripts"), QStringLiteral("--no-audit"), QStringLiteral("--no-fund"),
-                    QStringLiteral("--prefer-offline")});
-    why = installed.err;
-    return installed.exitCode == 0 ? folder : QString();
-}
-
 }  // namespace
 
 class TestNodeClients : public QObject {
     Q_OBJECT
 private:
     QString m_python;
-    QString m_modules;
     QTemporaryDir m_certificates{QStringLiteral("/tmp/rft-XXXXXX")};
     QTemporaryDir m_stubs{QStringLiteral("/tmp/rft-XXXXXX")};
     bool m_haveCertificates = false;
@@ -98,11 +76,10 @@ private slots:
 
     void etcd3_data() { eachTransport(); }
     void etcd3() {
-        QByteArray why;
-        if (m_modules.isEmpty()) m_modules = installEtcd3(why);
-        if (m_modules.isEmpty()) qWarning().noquote() << why;
-        RAFTARIUM_SKIP_WITHOUT(!m_modules.isEmpty(), "needs node, npm and a way to npm's registry");
-        run(QStringLiteral("etcd3"), m_modules);
+        const QString packages = raftarium::test::sourcePath(QStringLiteral("build/npm"));
+        RAFTARIUM_SKIP_WITHOUT(QFileInfo::exists(packages + QLatin1String("/node_modules/etcd3")),
+                               "needs Node.js and the packages that ./dev test installs with npm");
+        run(QStringLiteral("etcd3"), packages);
     }
 
     void etcdctl_data() { eachTransport(); }

@@ -11,7 +11,7 @@ const FULL_WIDTH = 392, FULL_HEIGHT = 360, MIN_SCALE = 0.81
 const WIDE_WIDTH = 600, WIDE_HEIGHT = 400
 const MAX_NARROW_WIDTH = 559  // scaling must not switch a view to its wide layout; see isNarrow() in gui/kit/canvas
 
-/** @param {string} base64 @returns {Promise<Uint8Array>} */
+/** @param {string} base64 @returns {Promise<Uint8Array<ArrayBuffer>>} */
 async function gunzip(base64) {
   const text = atob(base64)
   const bytes = new Uint8Array(text.length)

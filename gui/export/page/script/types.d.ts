@@ -41,11 +41,6 @@ interface PlayerModule {
 }
 declare function Player(options: { wasmBinary: Uint8Array }): Promise<PlayerModule>
 
-/** Known to browsers since 2023, and not to every version of tsc. */
-declare class DecompressionStream extends TransformStream<Uint8Array, Uint8Array> {
-  constructor(format: "gzip")
-}
-
 type Language = "en" | "zh"
 type Said = Record<Language, string>
 
