@@ -12,6 +12,7 @@ check_licenses() {
   local sources=$1/licences/SOURCES.txt name
   require "$1/LICENSE"
   require "$sources"
+  require "$1/licences/libstdc++6.txt"
   for name in "${@:2}"; do require "$1/licences/$name"; done
   while read -r name; do
     require "$1/licences/$name.txt"
@@ -23,6 +24,7 @@ check_licenses() {
 # check_app FOLDER DOCUMENTS
 check_app() {
   local method
+  require "$1/lib/gcc/libstdc++.so.6"
   for method in fcitx5 ibus compose; do require "$1/plugins/platforminputcontexts/lib${method}platforminputcontextplugin.so"; done
   check_licenses "$2" LGPL-3 GPL-3
   grep -q 'Qt.*LGPL' "$2/licences/SOURCES.txt" || fail "SOURCES.txt doesn't say that Qt is used under the LGPL"

@@ -2,9 +2,9 @@
 # SPDX-License-Identifier: Apache-2.0
 """Collects the license texts and source addresses of the Debian files that a package bundles.
 
-  licenses.py OUTPUT FILE...
+  licenses.py BUILD OUTPUT FILE...
 
-Each FILE is the original of a bundled library, font or data file. The image is built with this command, and
+BUILD is the build directory. Each FILE is the original of a bundled library, font or data file. The image is built with this command, and
 make_folder.py imports the module.
 """
 
@@ -19,8 +19,13 @@ import sys
 from pathlib import Path
 from urllib.parse import quote
 
+sys.dont_write_bytecode = True  # keeps __pycache__ out of the source tree
+from cxx_runtime import gcc_version_of
+
 # Header-only libraries are compiled into the programs, so one header stands in for each of them.
 HEADERS = [Path("/usr/include", name) for name in ("CLI/CLI.hpp", "nlohmann/json.hpp", "boost/version.hpp")]
+# The C++ runtime comes from the compiler, which need not be Debian's. Debian's package has the same license.
+RUNTIME_PACKAGE = "libstdc++6"
 COMMON_LICENSES = Path("/usr/share/common-licenses")
 
 
@@ -51,12 +56,17 @@ def source_entry(package: str) -> str:
     return entry + (f"  Upstream: {homepage}\n" if homepage else "")
 
 
-def write_licenses(output: Path, files: list[Path], notice: str, extra_licenses: tuple[str, ...] = ()) -> None:
+def runtime_entry(version: str) -> str:
+    return (f"GCC {version}: libstdc++ and libgcc_s, under the GPL with the GCC Runtime Library Exception ({RUNTIME_PACKAGE}.txt)\n"
+            f"  Source:   https://gcc.gnu.org/pub/gcc/releases/gcc-{version}/\n")
+
+
+def write_licenses(output: Path, files: list[Path], notice: str, gcc_version: str, extra_licenses: tuple[str, ...] = ()) -> None:
     """Writes each package's copyright file, the full license texts that those files refer to, and SOURCES.txt."""
     output.mkdir(parents=True, exist_ok=True)
     packages = sorted(owners_of([*HEADERS, *files]))
     common = set(extra_licenses)
-    for package in packages:
+    for package in (*packages, RUNTIME_PACKAGE):
         text = Path("/usr/share/doc", package, "copyright").read_text(encoding="utf-8", errors="replace")
         (output / f"{package}.txt").write_text(text, encoding="utf-8")
         common.update(re.findall(r"/usr/share/common-licenses/([A-Za-z0-9.-]*[A-Za-z0-9])", text))
@@ -67,15 +77,18 @@ def write_licenses(output: Path, files: list[Path], notice: str, extra_licenses:
         f"{notice}\n\n"
         "Each entry gives a source package, its version, the binary package and where to download the source.\n"
         f"PACKAGE.txt holds a package's copyright notices. The texts it cites from {COMMON_LICENSES}\n"
-        "are in this directory.\n\n" + "".join(sorted(source_entry(package) for package in packages)), encoding="utf-8")
+        "are in this directory.\n\n" + "".join(sorted(source_entry(package) for package in packages)) + runtime_entry(gcc_version),
+        encoding="utf-8")
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("build", type=Path)
     parser.add_argument("output", type=Path)
     parser.add_argument("files", type=Path, nargs="+")
     options = parser.parse_args()
-    write_licenses(options.output, options.files, "The bundled libraries and CA certificates are unmodified copies from the distribution.")
+    notice = "The bundled libraries and CA certificates are unmodified copies from the distribution, except for GCC's runtime."
+    write_licenses(options.output, options.files, notice, gcc_version_of(options.build))
 
 
 if __name__ == "__main__":

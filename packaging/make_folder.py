@@ -21,6 +21,7 @@ import tempfile
 from pathlib import Path
 
 sys.dont_write_bytecode = True  # keeps __pycache__ out of the source tree
+from cxx_runtime import RUNTIME, copy_runtime, gcc_version_of
 from licenses import write_licenses
 
 SOURCE = Path(__file__).resolve().parent.parent
@@ -29,7 +30,7 @@ SOURCE = Path(__file__).resolve().parent.parent
 # second line are there because Mesa and freetype load them, too, and would get our older copies; libcrypt because Debian 12's asks for
 # a newer C library than Ubuntu 22.04 has.
 OF_SYSTEM = re.compile(
-    r"(ld-linux.*|lib(c|m|dl|rt|pthread|resolv|util|stdc\+\+|gcc_s|GL|EGL|GLX|GLdispatch|drm|gbm|X11|X11-xcb|xcb|ICE|SM|wayland-client"
+    r"(ld-linux.*|lib(c|m|dl|rt|pthread|resolv|util|GL|EGL|GLX|GLdispatch|drm|gbm|X11|X11-xcb|xcb|ICE|SM|wayland-client"
     r"|fontconfig|freetype|expat|uuid|z|xcb-glx|xcb-randr|xcb-shm|xcb-sync|xcb-xfixes|zstd|lzma|png16|brotli\w+|ffi|crypt))\.so(\..*)?"
 )
 
@@ -51,8 +52,9 @@ NOTICE = """\
 Raftarium uses Qt under the GNU Lesser General Public License, version 3 (LGPL); see LGPL-3 and GPL-3.
 Qt is linked dynamically. You may replace its files in lib/, plugins/ and qml/ with a compatible build.
 
-The bundled libraries and fonts come from the distribution. They are unmodified, except that the library search
-path (RUNPATH) is changed, and ICU's data and the Chinese font are reduced to subsets."""
+The bundled libraries and fonts come from the distribution, and the C++ runtime from GCC.
+They are unmodified, except that the library search path (RUNPATH) is changed,
+and ICU's data and the Chinese font are reduced to subsets."""
 
 
 def run(*command: str | Path, cwd: Path | None = None) -> str:
@@ -107,12 +109,24 @@ def copy_libraries(folder: Path, roots: list[Path]) -> dict[Path, Path]:
     while todo:
         for name in needed(todo.pop()):
             copy = folder / "lib" / name
-            if OF_SYSTEM.fullmatch(name) or copy in copies:
+            if OF_SYSTEM.fullmatch(name) or name in RUNTIME or copy in copies:
                 continue
             copies[copy] = known[name].resolve()
             shutil.copy(copies[copy], copy)
             todo.append(copies[copy])
     return copies
+
+
+def add_runtime(folder: Path, programs: list[Path]) -> None:
+    """Bundles the C++ runtime. The app loads the system's drivers, so a script chooses its runtime; the others always use ours."""
+    app = folder / "bin/raftarium"
+    copy_runtime(app, folder / "lib/gcc")
+    for program in programs:
+        if program != app:
+            run("patchelf", "--add-rpath", "$ORIGIN/../lib/gcc", program)
+    app.rename(folder / "bin/raftarium-app")
+    shutil.copyfile(SOURCE / "packaging/start_app.sh", app)
+    app.chmod(0o755)
 
 
 def cut_icu(folder: Path) -> None:
@@ -186,8 +200,10 @@ def main() -> None:
         os.chmod(file, 0o755 if file in programs else 0o644)
         to_libraries = os.path.relpath(folder / "lib", file.parent)
         run("patchelf", "--set-rpath", "$ORIGIN" if to_libraries == "." else f"$ORIGIN/{to_libraries}", file)
+    add_runtime(folder, programs)
     fonts = copy_fonts(folder, options.quick)
-    write_licenses(folder / "share/doc/raftarium/licences", [*copies.values(), *libraries.values(), *fonts], NOTICE, ("LGPL-3", "GPL-3"))
+    write_licenses(folder / "share/doc/raftarium/licences", [*copies.values(), *libraries.values(), *fonts], NOTICE,
+                   gcc_version_of(options.build), ("LGPL-3", "GPL-3"))
 
 
 if __name__ == "__main__":

@@ -20,11 +20,13 @@ cp -r "$work/installed/usr/share/doc/raftarium" "$files/usr/share/doc/"
 
 # All libraries, the C library too, where the loader looks for them.
 originals=(/usr/sbin/update-ca-certificates)  # identifies the package behind the generated CA bundle
+"$here/cxx_runtime.py" "$files/usr/local/bin/raftarium-node" "$files/usr/lib"
 while read -r library; do
+  [[ ! -e $files/usr/lib/${library##*/} ]] || continue
   originals+=("$(readlink -f "$library")")
   install -D -m 755 "${originals[-1]}" "$files$library"
 done < <(for program in raftarium-node raftariumctl; do ldd "$files/usr/local/bin/$program"; done | grep -oE '/[^ ]+' | sort -u)
-"$here/licenses.py" "$files/usr/share/doc/raftarium/licences" "${originals[@]}"
+"$here/licenses.py" "$build" "$files/usr/share/doc/raftarium/licences" "${originals[@]}"
 cp /etc/ssl/certs/ca-certificates.crt "$files/etc/ssl/certs/"
 echo 'hosts: files dns' > "$files/etc/nsswitch.conf"
 echo '127.0.0.1 localhost' > "$files/etc/hosts"  # engines put their own in its place

@@ -20,7 +20,7 @@ set(CPACK_DEBIAN_PACKAGE_PRIORITY optional)
 set(CPACK_DEBIAN_COMPRESSION_TYPE $ENV{COMPRESSION})
 # The same names on all releases; the folder has whatever differs. make_folder.py tells which libraries are left to the system.
 string(CONCAT CPACK_DEBIAN_PACKAGE_DEPENDS
-  "libc6 (>= 2.35), libstdc++6 (>= 12), libgcc-s1, libcrypt1, libzstd1, zlib1g, libexpat1, libfontconfig1, libfreetype6, libegl1, "
+  "libc6 (>= 2.35), libcrypt1, libzstd1, zlib1g, libexpat1, libfontconfig1, libfreetype6, libegl1, "
   "libgl1, libglx0, libx11-6, libx11-xcb1, libxcb1, libxcb-glx0, libxcb-randr0, libxcb-shm0, libxcb-sync1, libxcb-xfixes0, libsm6, "
   "libice6, libuuid1, libwayland-client0, xkb-data, passwd")
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "libgl1-mesa-dri, ca-certificates, tigervnc-standalone-server, novnc, xsettingsd")
