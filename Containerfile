@@ -2,6 +2,9 @@
 # This image has the whole app, and shows it in a browser. compose.yaml and ./dev run build it for the computer's own
 # architecture, amd64 or arm64. packaging/README.md describes it.
 ARG BASE=debian:12
+ARG MICROMAMBA=mambaorg/micromamba:2
+
+FROM ${MICROMAMBA} AS micromamba
 
 FROM ${BASE} AS base
 ARG APT_MIRROR
@@ -12,6 +15,12 @@ RUN --mount=type=tmpfs,target=/mnt bash /usr/local/sbin/use_apt_mirror.sh "$APT_
 FROM base AS tools
 ENV LANG=C.UTF-8 RAFTARIUM_BUILD_CONTAINER=1
 WORKDIR /src
+ARG CONDA_MIRROR
+COPY --from=micromamba /bin/micromamba /usr/local/bin/
+COPY packaging/install_toolchain.sh packaging/
+RUN apt-get update -qq \
+ && DEBIAN_FRONTEND=noninteractive apt-get install -y -q --no-install-recommends ca-certificates \
+ && bash packaging/install_toolchain.sh "$CONDA_MIRROR"
 COPY dev ./
 COPY packaging/debian-packages.txt packaging/
 COPY packaging/dependencies packaging/dependencies
@@ -19,7 +28,7 @@ RUN ./dev need build run package
 
 # Outside Linux, ./dev test and the other commands run here, with the checkout mounted at /src.
 FROM tools AS development
-RUN ./dev need clang test lint browser \
+RUN ./dev need test lint browser \
  && git config --system safe.directory /src
 
 FROM tools AS build

@@ -11,6 +11,8 @@ services:
       args:
         BASE: ${RAFTARIUM_BASE_IMAGE:-debian:12}
         APT_MIRROR: ${RAFTARIUM_APT_MIRROR:-}
+        MICROMAMBA: ${RAFTARIUM_MICROMAMBA_IMAGE:-mambaorg/micromamba:2}
+        CONDA_MIRROR: ${RAFTARIUM_CONDA_MIRROR:-}
         RAFTARIUM_JOBS: ${RAFTARIUM_JOBS:-}
 
   ready-image:

@@ -80,8 +80,8 @@ checksum() {
 
 # build_image STAGE TAG CHECKSUM
 build_image() {
-  local base
-  base=$(setting RAFTARIUM_BASE_IMAGE)
+  local base micromamba
+  base=$(setting RAFTARIUM_BASE_IMAGE) micromamba=$(setting RAFTARIUM_MICROMAMBA_IMAGE)
   if [[ $engine == docker ]] && ! docker buildx version >/dev/null 2>&1; then
     say "Building the image needs Docker's buildx plugin. With Homebrew, run 'brew install docker-buildx' and follow its notes."
     return 1
@@ -89,6 +89,7 @@ build_image() {
   say "Building the image with $engine. The first time can take over half an hour."
   DOCKER_BUILDKIT=1 "$engine" build --file Containerfile --target "$1" --tag "$2" --label "raftarium.source=$3" \
     --build-arg "BASE=${base:-debian:12}" --build-arg "APT_MIRROR=$(setting RAFTARIUM_APT_MIRROR)" \
+    --build-arg "MICROMAMBA=${micromamba:-mambaorg/micromamba:2}" --build-arg "CONDA_MIRROR=$(setting RAFTARIUM_CONDA_MIRROR)" \
     --build-arg "RAFTARIUM_JOBS=$(setting RAFTARIUM_JOBS)" . >&2
 }
 
@@ -100,8 +101,8 @@ update_image() {
   local current answer
   current=$(checksum "${@:3}")
   if ! has_image "$2"; then
-    build_image "$1" "$2" "$current" || die "cannot build the image. If a download failed, set RAFTARIUM_BASE_IMAGE and \
-RAFTARIUM_APT_MIRROR in .env; see resources/guide/en/mac-windows-servers.md, or zh-CN for Chinese."
+    build_image "$1" "$2" "$current" || die "cannot build the image. If a download failed, name mirrors in \
+.env; see resources/guide/en/mac-windows-servers.md, or zh-CN for Chinese."
   elif [[ $("$engine" image inspect --format '{{index .Config.Labels "raftarium.source"}}' "$2" 2>/dev/null) != "$current" ]]; then
     say "The source has changed since the image was built."
     [[ $1 != app ]] || say "To start the old image instead, press Ctrl+C and run: RAFTARIUM_IMAGE=$2 ./dev run"
@@ -193,7 +194,8 @@ run_dev() {
   local options=()
   [[ ! -t 0 || ! -t 1 ]] || options=(--interactive --tty)
   choose_engine
-  update_image development raftarium-development Containerfile dev packaging/debian-packages.txt packaging/dependencies packaging/use_apt_mirror.sh
+  update_image development raftarium-development Containerfile dev packaging/debian-packages.txt packaging/dependencies \
+    packaging/install_toolchain.sh packaging/use_apt_mirror.sh
   exec "$engine" run --rm --init "${options[@]}" --env RAFTARIUM_PRESET --env RAFTARIUM_LONG \
     --env "RAFTARIUM_JOBS=$(setting RAFTARIUM_JOBS)" \
     --volume "$PWD:/src" --volume raftarium-build:/src/build --volume raftarium-cache:/root/.cache \

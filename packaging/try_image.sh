@@ -40,7 +40,10 @@ step "created the base"
 if [[ -n $packages ]]; then
   options=(--build-context "packages=$packages")
 else
-  options=(--volume "$(ccache --get-config cache_dir):/mnt" --build-arg CCACHE_DIR=/mnt)
+  micromamba=$("${buildah[@]}" from scratch)
+  "${buildah[@]}" copy --quiet "$micromamba" "$(command -v micromamba || fail "micromamba is not on the PATH")" /bin/micromamba >/dev/null
+  "${buildah[@]}" commit --quiet --rm "$micromamba" localhost/micromamba >/dev/null
+  options=(--build-arg MICROMAMBA=localhost/micromamba --volume "$(ccache --get-config cache_dir):/mnt" --build-arg CCACHE_DIR=/mnt)
 fi
 "${buildah[@]}" build --isolation chroot --pull-never --build-arg BASE=localhost/base "${options[@]}" \
   --file Containerfile --tag localhost/raftarium .

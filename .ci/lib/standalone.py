@@ -2,13 +2,14 @@
 """Provides GCC's commands for compiling sources outside their unity batches. The sources need the generated headers of a build."""
 import hashlib
 import json
+import re
 import shlex
 import shutil
 import subprocess
 from dataclasses import dataclass, replace
 from pathlib import Path
 
-from project import BUILD, PRESET, ROOT, includes, output, relative
+from project import BUILD, PRESET, ROOT, includes, output, relative, text_of
 
 LINT = ROOT / "build" / "lint"
 
@@ -24,11 +25,14 @@ class Unit:
 
 def units_by_source() -> dict[str, Unit]:
     """Returns a unit for each source that the preset compiles."""
-    folder = LINT / f"gcc-{PRESET}"
+    folder = BUILD / "standalone"  # inside, so that it is deleted when the tools or libraries change
     if (folder / "build.ninja").exists():
         output("ninja", "-C", folder, "build.ninja")
     else:
-        output("cmake", "--preset", PRESET, "-B", folder, "-DCMAKE_CXX_COMPILER=g++", "-DRAFTARIUM_UNITY=OFF", "-DRAFTARIUM_WERROR=OFF")
+        inherited = re.findall(r"^(?:CMAKE_CXX_COMPILER|CMAKE_(?:IGNORE_)?PREFIX_PATH):.*", text_of(relative("CMakeCache.txt")), re.MULTILINE)
+        output("cmake", "--preset", PRESET, "-B", folder, *(f"-D{setting}" for setting in inherited), "-DCMAKE_UNITY_BUILD=OFF",
+               "-DRAFTARIUM_WERROR=OFF")
+    LINT.mkdir(exist_ok=True)
     units: dict[str, Unit] = {}
     for row in json.loads((folder / "compile_commands.json").read_text()):
         source = relative(row["file"])
@@ -50,7 +54,7 @@ def combined(units: list[Unit]) -> list[Unit]:
     left = {unit.sources[0]: unit for unit in units}
     joined = []
     for row in json.loads((BUILD / "compile_commands.json").read_text()):
-        if "_unity_" not in row["file"]:
+        if "/Unity/" not in row["file"]:
             continue
         group = [left.pop(source) for source in includes(relative(row["file"])) if source in left]
         if len(group) < 2:

@@ -33,8 +33,9 @@ jobs:
         with:
           fetch-depth: 0 # .ci/check-new needs the history
           persist-credentials: false
-      - name: Install micromamba, which .ci/check-player uses to install Emscripten
+      - name: Install micromamba
         uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
+      - run: packaging/install_toolchain.sh
       - run: ${{ inputs.command }}

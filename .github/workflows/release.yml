@@ -24,13 +24,18 @@ jobs:
       - name: Install git
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates git
+          apt-get install -y --no-install-recommends bzip2 ca-certificates git
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
       - name: Check that the tag matches the version in CMakeLists.txt
         run: grep -F "project(Raftarium VERSION ${GITHUB_REF_NAME#v} " CMakeLists.txt
+      - name: Install micromamba
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: packaging/install_toolchain.sh
       - run: ./dev package archive deb --require-schemas
       - run: packaging/try_deb.sh --archive build/packages/raftarium-*.tar.xz build/packages/raftarium_*.deb
       - run: packaging/try_image.sh build/packages

@@ -21,24 +21,18 @@ jobs:
           - long
           - lint
           - arm64
-          - debian bookworm
           - debian forky
           - conda
-          # The presets and compilers that no other job builds in full.
-          - build release g++
-          - build optimized g++
-          - build optimized clang++-19
-          - build dev g++
-          - build dev clang++-19
-          - build asan clang++-19
-          - build tsan clang++-19
+          # The presets that no other job builds in full.
+          - build optimized
+          - build dev
           - build fuzz
     uses: ./.github/workflows/on-debian.yml
     with:
       command: .ci/weekly ${{ matrix.check }}
       minutes: 360
 
-  # This job runs the README's commands as a new user with sudo. Ubuntu packages no Chromium and only one etcd, so it skips some tests.
+  # This job runs the README's commands as a new user with sudo. It gets no Chromium and only one etcd, so it skips some tests.
   ubuntu:
     strategy:
       fail-fast: false
@@ -53,12 +47,17 @@ jobs:
       - name: Create the user
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends ca-certificates git sudo
+          apt-get install -y --no-install-recommends bzip2 ca-certificates git sudo
           useradd --create-home --shell /bin/bash student
           echo 'student ALL=(ALL) NOPASSWD: ALL' > /etc/sudoers.d/student
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - name: Install micromamba, because Ubuntu's GCC and CMake are too old
+        uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+          micromamba-binary-path: /usr/local/bin/micromamba
       - name: Run the app
         run: |
           cp -r . /home/student/raftarium

@@ -1,15 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
-# This toolchain file cross-compiles for arm64 with Clang on Debian. Set CXX to the compiler, and CMAKE_SYSROOT to a directory of
+# This toolchain file cross-compiles for arm64 with GCC on Debian. Set CXX to the compiler, and CMAKE_SYSROOT to a directory of
 # extracted arm64 packages. .ci/check-arm64 creates that directory and runs the build.
 
 set(CMAKE_SYSTEM_NAME Linux)
 set(CMAKE_SYSTEM_PROCESSOR aarch64)
-set(CMAKE_CXX_COMPILER_TARGET aarch64-linux-gnu)
 set(CMAKE_LIBRARY_ARCHITECTURE aarch64-linux-gnu)
-# The host's default linker supports only the host's architecture.
-set(CMAKE_EXE_LINKER_FLAGS_INIT -fuse-ld=mold)
-set(CMAKE_MODULE_LINKER_FLAGS_INIT -fuse-ld=mold)
-set(CMAKE_SHARED_LINKER_FLAGS_INIT -fuse-ld=mold)
 
 set(CMAKE_FIND_ROOT_PATH_MODE_PROGRAM NEVER)
 set(CMAKE_FIND_ROOT_PATH_MODE_LIBRARY ONLY)

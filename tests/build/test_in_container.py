@@ -37,8 +37,14 @@ case $1 in
   run) exit 7 ;;
 esac
 """
-MIRRORS = "RAFTARIUM_BASE_IMAGE=hub.example/debian:12\nRAFTARIUM_APT_MIRROR=http://apt.example/debian\nRAFTARIUM_JOBS=3\n"
-BUILD_ARGUMENTS = {"BASE": "hub.example/debian:12", "APT_MIRROR": "http://apt.example/debian", "RAFTARIUM_JOBS": "3"}
+MIRRORS = """RAFTARIUM_BASE_IMAGE=hub.example/debian:12
+RAFTARIUM_APT_MIRROR=http://apt.example/debian
+RAFTARIUM_MICROMAMBA_IMAGE=hub.example/micromamba:2
+RAFTARIUM_CONDA_MIRROR=https://conda.example/conda-forge
+RAFTARIUM_JOBS=3
+"""
+BUILD_ARGUMENTS = {"BASE": "hub.example/debian:12", "APT_MIRROR": "http://apt.example/debian", "MICROMAMBA": "hub.example/micromamba:2",
+                   "CONDA_MIRROR": "https://conda.example/conda-forge", "RAFTARIUM_JOBS": "3"}
 # Each .env, and the shared folder that it names, relative to the home folder. F is short for the variable's name.
 DOTENV_FILES = (
     (b"\xef\xbb\xbfF=~/a\r\n\r\n", "a"),
@@ -63,7 +69,7 @@ class LauncherTest(unittest.TestCase):
                 (self.checkout / name).mkdir(parents=True)
         for name in ("dev", ".dockerignore", "Containerfile", "compose.yaml", "CMakeLists.txt", "CMakePresets.json", "LICENSE",
                      "README.md", "packaging/in_container.sh", "packaging/compose-image.yaml", "packaging/debian-packages.txt",
-                     "packaging/use_apt_mirror.sh"):
+                     "packaging/install_toolchain.sh", "packaging/use_apt_mirror.sh"):
             shutil.copy(ROOT / name, self.checkout / name)
         shutil.copytree(ROOT / "packaging/dependencies", self.checkout / "packaging/dependencies")
         (self.home / "bin").mkdir()
@@ -225,7 +231,7 @@ class TestInContainer(LauncherTest):
         cases: tuple[tuple[list[str], dict[str, str], str], ...] = (
             (["test"], {"STOPPED": "docker"}, "docker is not running"),
             (["run"], {"RUNNING": "true"}, "'docker stop raftarium' stops it"),
-            (["run"], {"OFFLINE": "1"}, "set RAFTARIUM_BASE_IMAGE and RAFTARIUM_APT_MIRROR in .env"),
+            (["run"], {"OFFLINE": "1"}, "name mirrors in .env; see resources/guide/en/mac-windows-servers.md"),
             (["run"], {"NO_BUILDX": "1"}, "brew install docker-buildx"),
             (["run", "--port", "http"], {}, "--port http: expected a port"),
             (["run", "--port"], {}, "--port needs a value"),
