@@ -39,8 +39,6 @@ void write(const QString& path, const QByteArray& bytes) {
     file.write(bytes);
 }
 
-}  // namespace
-
 // Listens without TLS, with it, with it and a demand for client certificates, and with the certificate of another host;
 // without and with TLS on unix sockets, too. The files are in `directory`.
 class Server final : public etcdserverpb::KV::Service {
@@ -78,6 +76,8 @@ public:
 private:
     std::unique_ptr<grpc::Server> m_server;
 };
+
+}  // namespace
 
 class TestCredentials : public QObject {
     Q_OBJECT

@@ -20,6 +20,8 @@
 using namespace raftarium;
 using namespace raftarium::client;
 
+namespace {
+
 // Counts the calls that arrive, and fails each one with UNIMPLEMENTED.
 class CallCounter final : public grpc::CallbackGenericService {
 public:
@@ -29,6 +31,8 @@ public:
     }
     std::atomic<int> calls = 0;
 };
+
+}  // namespace
 
 class TestReadOnly : public QObject {
     Q_OBJECT

@@ -25,6 +25,12 @@
 using namespace raftarium;
 using namespace raftarium::control;
 
+namespace {
+
+constexpr std::uint64_t kClusterId = 0xc1, kLearnerId = 0x77;
+
+std::string urlOf(int port) { return "http://127.0.0.1:" + std::to_string(port); }
+
 // The membership of a cluster, which all its members answer with.
 struct Membership {
     std::mutex mutex;
@@ -41,12 +47,6 @@ struct Membership {
         members.push_back(member);
     }
 };
-
-namespace {
-
-constexpr std::uint64_t kClusterId = 0xc1, kLearnerId = 0x77;
-
-std::string urlOf(int port) { return "http://127.0.0.1:" + std::to_string(port); }
 
 void visit(const std::string& url) {
     sockaddr_in address{};

@@ -224,7 +224,8 @@ private slots:
         QVERIFY(user.click("barWrite"));
         AWAIT(inFlight(user, MessageKind::append).size() == 4);
         AWAIT(user.stageShows("could win: 4 votes"));
-        const observe::NodeState& leader = nodeOf(user, workingLeader(user));
+        const QString leaderName = workingLeader(user);
+        const observe::NodeState& leader = nodeOf(user, leaderName);
         const observe::EntryRef entry{.index = leader.log.lastIndex, .term = leader.term};
         const auto canBeLost = [&] {
             return user.stageShows("Can still be lost: " + followers.join(", ") + " could win without it");

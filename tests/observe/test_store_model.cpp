@@ -102,7 +102,8 @@ private slots:
         QCOMPARE(claim(store, "data/150", script.revision), "v");
         QCOMPARE(claim(store, "data/151", script.revision), "unknown");
         QCOMPARE(store.keys.value_or(0), 2302);
-        QVERIFY(store.prefixesExact && store.prefixes == std::vector<KeyPrefix>({{"data/", 300}}));
+        QVERIFY(store.prefixesExact);
+        QVERIFY(store.prefixes == std::vector<KeyPrefix>({{"data/", 300}}));
     }
 
     void compactionKeepsTheNewestVersionAtTheBoundary() {

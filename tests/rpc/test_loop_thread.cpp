@@ -18,6 +18,8 @@
 
 using namespace raftarium;
 
+namespace {
+
 // A loop that only counts: what the inbox brought, its steps, and whether it slept when it should not have.
 class CountingLoop final : public node::LoopSteps {
 public:
@@ -48,6 +50,8 @@ private:
     node::LoopThread& m_thread;
     node::Inbox m_inbox{[this] { m_thread.wake(); }};
 };
+
+}  // namespace
 
 class TestLoopThread : public QObject {
     Q_OBJECT

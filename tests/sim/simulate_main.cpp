@@ -47,7 +47,7 @@ void print(std::uint64_t seed, const sim::Result& result) {
 bool report(std::uint64_t seed, const sim::Result& result) {
     if (!result.fault) return false;
     std::printf("seed %llu: violation of %s: %s\nreplay: %s--seed %llu\n", static_cast<unsigned long long>(seed),
-                result.fault->check.c_str(), result.fault->text.c_str(), replayText,
+                result.fault->check.c_str(), result.fault->text.c_str(), replayText.c_str(),
                 static_cast<unsigned long long>(seed));
     return true;
 }
