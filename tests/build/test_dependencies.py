@@ -123,10 +123,10 @@ class TestDependencies(unittest.TestCase):
             self.assertIn("apt-get install failed", system.output)
 
     def test_apt_installs_only_the_tools_that_are_too_old(self) -> None:
-        for environment, expected in (({}, set()), ({"GCC": "9"}, {"g++"}), ({"CMAKE": "3.31.6"}, {"cmake"}), ({"CMAKE": "4.10.0"}, set())):
-            system = System(self, *APT, "sudo", **environment)
+        for gcc, cmake, expected in (("16", "4.10.0", ""), ("9", "4.4.0", "g++"), ("16", "3.31.6", "cmake")):
+            system = System(self, *APT, "sudo", GCC=gcc, CMAKE=cmake)
             system.build()
-            self.assertEqual(set((system.home / "installed").read_text().split()) & {"g++", "cmake"}, expected)
+            self.assertEqual(set((system.home / "installed").read_text().split()) & {"g++", "cmake"}, set(expected.split()))
 
     def test_one_line_explains_why_conda_is_used(self) -> None:
         for environment, needs, has in (({"GCC": "12", "CMAKE": "3.25.1"}, "GCC 16 and CMake 4.4", "GCC 12.2 and CMake 3.25.1"),
@@ -142,9 +142,10 @@ class TestDependencies(unittest.TestCase):
         build = system.home / "checkout/build/release"
         self.assertEqual(system.build(), "system")
         made_by_clang = f"CMAKE_CXX_COMPILER:FILEPATH={system.home}/bin/clang++\n"
-        for cache, environment, expected, is_rebuilt in (
-                (made_by_clang, {}, "system", True), (None, {"CXX": "clang++"}, "system", False), (None, {"GCC": "17"}, "system", True),
-                (None, {"GCC": "17", "CMAKE": "4.5.0"}, "system", True), (made_by_clang, {"GCC": "12"}, "conda", True)):
+        steps: tuple[tuple[str, dict[str, str], str, bool], ...] = (
+            (made_by_clang, {}, "system", True), ("", {"CXX": "clang++"}, "system", False), ("", {"GCC": "17"}, "system", True),
+            ("", {"GCC": "17", "CMAKE": "4.5.0"}, "system", True), (made_by_clang, {"GCC": "12"}, "conda", True))
+        for cache, environment, expected, is_rebuilt in steps:
             with self.subTest(cache=cache, environment=environment):
                 if cache:
                     (build / "CMakeCache.txt").write_text(cache)

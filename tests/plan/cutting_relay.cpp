@@ -57,6 +57,7 @@ CuttingRelay::CuttingRelay(int serverPort)
     : m_serverPort(serverPort), m_listener(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
     sockaddr_in address = relayAddress(0);
     socklen_t size = sizeof address;
+    RAFTARIUM_CHECK(m_listener >= 0);
     RAFTARIUM_CHECK(::bind(m_listener, reinterpret_cast<const sockaddr*>(&address), size) == 0);
     RAFTARIUM_CHECK(::listen(m_listener, 16) == 0);
     RAFTARIUM_CHECK(::getsockname(m_listener, reinterpret_cast<sockaddr*>(&address), &size) == 0);
@@ -105,6 +106,7 @@ void CuttingRelay::run(const std::stop_token& stop) {
             continue;
         }
         const int server = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
+        RAFTARIUM_CHECK(server >= 0);
         const sockaddr_in address = relayAddress(m_serverPort);
         (void)::connect(server, reinterpret_cast<const sockaddr*>(&address), sizeof address);
         for (const int each : {client, server}) ::setsockopt(each, IPPROTO_TCP, TCP_NODELAY, &kOn, sizeof kOn);

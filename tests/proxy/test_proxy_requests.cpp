@@ -35,7 +35,7 @@ class TestProxyRequests : public QObject {
     }
     static int connectTo(const rpc::SocketAddress& address) {
         const int made = socket(address.family(), SOCK_STREAM | SOCK_CLOEXEC, 0);
-        return ::connect(made, address.get(), address.length) == 0 ? made : -1;
+        return made >= 0 && ::connect(made, address.get(), address.length) == 0 ? made : -1;
     }
     static std::unique_ptr<test::FakeMember> memberWithoutProxy(raft::NodeId id) {
         return std::make_unique<test::FakeMember>(id, "http://127.0.0.1:" + std::to_string(test::freePort()),

@@ -20,6 +20,15 @@ constexpr std::size_t kRecordedRing = 1 << 14;
 
 }  // namespace
 
+World::World(const Options& chosen)
+    : options(chosen),
+      networkRng(chosen.seed ^ 0x4E65740000000000ULL),
+      diskRng(chosen.seed ^ 0x4469736B00000000ULL),
+      faultRng(chosen.seed ^ 0x4661756C74000000ULL),
+      clientRng(chosen.seed ^ 0x436C69656E740000ULL) {}
+
+World::~World() = default;
+
 void World::note(const std::string& text) {
     if (recorder) recorder->mark(text);
     if (!notes) return;

@@ -21,12 +21,8 @@ class Network;
 class TraceRecorder;
 
 struct World {
-    explicit World(const Options& chosen)
-        : options(chosen),
-          networkRng(chosen.seed ^ 0x4E65740000000000ULL),
-          diskRng(chosen.seed ^ 0x4469736B00000000ULL),
-          faultRng(chosen.seed ^ 0x4661756C74000000ULL),
-          clientRng(chosen.seed ^ 0x436C69656E740000ULL) {}
+    explicit World(const Options& chosen);
+    ~World();
 
     // Exponential would have no bound; this has its mean and a tail of four times it.
     static base::Nanoseconds around(base::Rng& rng, base::Nanoseconds mean) {

@@ -121,6 +121,7 @@ QString capturePrinted(const std::function<void()>& work) {
     QTemporaryFile file;
     RAFTARIUM_CHECK(file.open() && std::fflush(nullptr) == 0);
     const int out = ::dup(STDOUT_FILENO), err = ::dup(STDERR_FILENO);
+    RAFTARIUM_CHECK(out >= 0 && err >= 0);
     ::dup2(file.handle(), STDOUT_FILENO);
     ::dup2(file.handle(), STDERR_FILENO);
     work();

@@ -11,6 +11,7 @@
 #include "cluster/control/why_not.h"
 
 #include <algorithm>
+#include <span>
 #include <utility>
 
 namespace raftarium::control {
@@ -107,8 +108,8 @@ void NodeTable::reset(ClusterSpec spec) {
     const MutexLock lock(m_mutex);
     takeSpec(std::move(spec));
     // A node that comes back must have its old place, because a replay depends on the order.
-    const std::vector<NodeSpec>& order = m_spec.nodes;
-    std::ranges::stable_sort(m_nodes, {}, [&order](const NodeEntry& node) {
+    const std::span<const NodeSpec> order = m_spec.nodes;
+    std::ranges::stable_sort(m_nodes, {}, [order](const NodeEntry& node) {
         return node.removed ? order.end() : std::ranges::find(order, node.spec.name, &NodeSpec::name);
     });
     for (NodeEntry& node : m_nodes) {
