@@ -4,8 +4,8 @@
 
   licenses.py BUILD OUTPUT FILE...
 
-BUILD is the build directory. Each FILE is the original of a bundled library, font or data file. The image is built with this command, and
-make_folder.py imports the module.
+BUILD is the build directory, and each FILE is the original of a bundled library, font or data file. The image is built with
+this command, and make_folder.py imports the module.
 """
 
 from __future__ import annotations
