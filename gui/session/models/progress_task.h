@@ -36,15 +36,15 @@ public:
         const std::shared_ptr<LoadMonitor> monitor = begin();
         onPool(
             this, [monitor, work = std::move(work)] { return work(monitor->callback()); },
-            [this, monitor, done = std::move(done)](auto result) {
-                if (monitor == m_run) done(std::move(result));
+            [this, monitor, done = std::move(done)](auto&& result) {
+                if (monitor == m_run) done(std::forward<decltype(result)>(result));
                 if (monitor == m_run) reset();
             });
     }
     // Like run(), for work that returns a base::Result. `done` receives the value, and a failure goes to error().
     template <typename Work, typename Done>
     void start(Work work, Done done) {
-        run(std::move(work), [this, done = std::move(done)](auto result) {
+        run(std::move(work), [this, done = std::move(done)](auto&& result) {
             if (!result) return fail(result.error());
             done(std::move(*result));
         });
