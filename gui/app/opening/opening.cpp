@@ -283,7 +283,7 @@ base::Status Opening::start(const FilesTarget& target) {
 void Opening::loadCaptions(const QString& file) {
     m_captionRead.run(
         this, [path = file.toStdString()] { return observe::readCaptions(path); },
-        [this](base::Result<std::vector<observe::Caption>> captions) {
+        [this](base::Result<std::vector<observe::Caption>>&& captions) {
             if (!captions) return;
             m_parts.content.session()->views()->setCaptions(std::move(*captions));
             m_parts.content.session()->keepMoving(0);
