@@ -7,6 +7,7 @@ channels:
   - nodefaults
 dependencies:
   # Tools
+  - binutils
   - ccache
   - cmake>=4.4
   - gxx=16

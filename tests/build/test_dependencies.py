@@ -174,7 +174,7 @@ class TestDependencies(unittest.TestCase):
             system = System(self, manager, CHANNEL="https://mirror.example/cloud/conda-forge/")
             self.assertEqual(system.build(OFFLINE="1"), "none")
             self.assertEqual(system.build(), "conda", system.output)
-            self.assertIn("--override-channels --channel https://mirror.example/cloud/conda-forge ccache", system.calls)
+            self.assertIn("--override-channels --channel https://mirror.example/cloud/conda-forge binutils", system.calls)
 
     def test_an_update_keeps_the_libraries_of_an_installation(self) -> None:
         system = System(self, "mamba", CHANNEL="defaults")
