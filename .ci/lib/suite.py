@@ -71,7 +71,7 @@ def read_build_graph() -> BuildGraph:
         graph.users[names.get(tail, tail)].add(names.get(head, head))
         graph.outputs.add(names.get(head, head))
     # Ninja learns about headers only while it compiles.
-    for file in reachable((name for name in names.values() if name.endswith((".cpp", ".hxx"))), includes):
+    for file in reachable((name for name in names.values() if name.endswith((".cpp", ".cxx", ".hxx"))), includes):
         for included in includes(file):
             graph.users[included].add(file)
     return graph
