@@ -13,6 +13,7 @@ from __future__ import annotations
 import argparse
 import json
 import os
+import platform
 import re
 import shutil
 import subprocess
@@ -111,7 +112,9 @@ def copy_libraries(folder: Path, roots: list[Path]) -> dict[Path, Path]:
             copy = folder / "lib" / name
             if OF_SYSTEM.fullmatch(name) or name in RUNTIME or copy in copies:
                 continue
-            copies[copy] = known[name].resolve()
+            # A compiler from elsewhere can put its own libraries, such as libgomp, before those that Debian's were built with.
+            of_distribution = Path("/usr/lib", f"{platform.machine()}-linux-gnu", name)
+            copies[copy] = (of_distribution if of_distribution.exists() else known[name]).resolve()
             shutil.copy(copies[copy], copy)
             todo.append(copies[copy])
     return copies
