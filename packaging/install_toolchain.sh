@@ -7,7 +7,7 @@ set -euo pipefail
 fail() { echo "install_toolchain: $*" >&2; exit 1; }
 [[ $# -le 1 && ${1:-} != -* ]] || { sed -n '3,5s/^# //p' "$0" >&2; exit 2; }
 ((EUID == 0)) || fail "installing in /opt and /usr/local requires root; run this script with sudo"
-command -v micromamba >/dev/null || fail "micromamba is not on the PATH"
+command -v micromamba >/dev/null || fail "cannot find micromamba; install it (https://conda-forge.org/download/), and put it on the PATH"
 channel=${1:-conda-forge} root=/opt/raftarium-toolchain machine=$(uname -m)
 
 # Each tool gets its own folder, because GCC and CMake would search the others' libraries.
@@ -19,7 +19,7 @@ create node nodejs=26
 rm -rf "$root/cache"
 
 ln -sf "$root"/cmake/bin/{cmake,cpack,ctest} "$root"/node/bin/{node,npm,npx} /usr/local/bin
-for name in gcc g++ c++; do
+for name in cc gcc c++ g++; do
   rm -f "/usr/local/bin/$name"
   printf '#!/bin/sh\nexec %s --sysroot=/ "$@"\n' "$root/gcc/bin/$machine-conda-linux-gnu-$name" > "/usr/local/bin/$name"
   chmod 755 "/usr/local/bin/$name"
@@ -30,3 +30,4 @@ mkdir "$root/runtime"
 cp -P "$root"/gcc/lib/lib{stdc++,gcc_s,asan,tsan,ubsan}.so.* "$root/runtime"
 echo "$root/runtime" > /etc/ld.so.conf.d/00-raftarium-toolchain.conf
 ldconfig
+echo "Installed GCC, CMake and Node.js in $root, with their commands in /usr/local/bin."

@@ -1,6 +1,14 @@
 # SPDX-License-Identifier: Apache-2.0
 # This file finds every dependency, and names all the missing ones in one error.
 
+# CMake also searches the folder that it is installed in. One from conda-forge has its own OpenSSL and c-ares there, which must not
+# be mixed with the system's libraries, unless the user has activated that environment.
+cmake_path(SET cmake_prefix NORMALIZE "${CMAKE_ROOT}/../..")
+string(REGEX REPLACE "/$" "" cmake_prefix "${cmake_prefix}")
+if(EXISTS "${cmake_prefix}/conda-meta" AND NOT cmake_prefix STREQUAL "$ENV{CONDA_PREFIX}")
+  list(REMOVE_ITEM CMAKE_SYSTEM_PREFIX_PATH "${cmake_prefix}")
+endif()
+
 set(RAFTARIUM_MISSING)
 # raftarium_require(FOUND DESCRIPTION) records a missing dependency unless the variable FOUND is true.
 macro(raftarium_require found description)

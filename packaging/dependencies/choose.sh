@@ -25,7 +25,7 @@ use_system() {
   apt_install all build run && return 0
   missing=$(toolchain_problem)
   if [[ -n $missing ]]; then
-    [[ ${RAFTARIUM_DEPS:-} == system ]] || missing+=", so the tools and libraries come from conda-forge"
+    [[ ${RAFTARIUM_DEPS:-} == system ]] || missing+=", so the tools and libraries must come from conda-forge"
     say "$missing."
     return 1
   fi
@@ -46,6 +46,7 @@ offer_choices() {
     The dependencies then come from conda-forge: ${conda_size:?}.
   * With the system's packages (RAFTARIUM_DEPS=system): install GCC ${min_gcc:?} and CMake ${min_cmake:?}. On Debian or Ubuntu, root can then
     add the rest with \"./dev need build run\". Elsewhere, install the equivalents of those two groups in packaging/debian-packages.txt.
+    On Debian 12, packaging/install_toolchain.sh installs that GCC and CMake; it needs root and micromamba.
   * In a container, with Docker or Podman: run \"packaging/in_container.sh run\". The app opens in a browser tab."
 }
 

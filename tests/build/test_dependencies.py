@@ -134,7 +134,7 @@ class TestDependencies(unittest.TestCase):
             system = System(self, *APT, "sudo", "conda", VERSION="old", **environment)
             self.assertEqual(system.build(), "conda")
             reason, next_step = system.output.splitlines()[:2]
-            self.assertEqual(reason, f"Raftarium needs {needs}, but this system has {has}, so the tools and libraries come from conda-forge.")
+            self.assertEqual(reason, f"Raftarium needs {needs}, but this system has {has}, so the tools and libraries must come from conda-forge.")
             self.assertIn("Installing the dependencies", next_step)
 
     def test_a_build_directory_of_other_tools_is_rebuilt(self) -> None:
