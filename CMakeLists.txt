@@ -38,7 +38,8 @@ if(MOLD)
 endif()
 # With mold 2.30, which Ubuntu 24.04 has, programs that use Protobuf can crash at startup (rui314/mold#1247).
 if(MOLD AND NOT MOLD_VERSION MATCHES "^mold 2\\.30\\.")
-  add_link_options(-fuse-ld=mold)
+  # mold 2.40 cannot read the linker script through which GCC 16 adds libatomic, which none of our code needs.
+  add_link_options(-fuse-ld=mold $<$<CXX_COMPILER_ID:GNU>:-fno-link-libatomic>)
   # Other linkers depend on the order of archives, which the packages' CMake files do not state completely.
   if(RAFTARIUM_QUICK_BUILD)
     raftarium_link_grpc_statically()

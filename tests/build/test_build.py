@@ -32,7 +32,7 @@ add_executable(sample main.cpp other.cpp)
 target_include_directories(sample PRIVATE .)
 target_precompile_headers(sample PRIVATE <cstdio> <value.h>)
 target_link_libraries(sample PRIVATE fast)
-target_link_options(sample PRIVATE -fuse-ld=mold)
+target_link_options(sample PRIVATE -fuse-ld=mold -fno-link-libatomic)
 """,
     "value.h": "#pragma once\nconstexpr int kValue = 1;\n",
     # The two copies of origin() differ on purpose, to show which one the linker keeps.
