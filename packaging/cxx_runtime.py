@@ -12,8 +12,16 @@ from pathlib import Path
 RUNTIME = ("libstdc++.so.6", "libgcc_s.so.1")
 
 
+def resolved(file: Path) -> dict[str, Path]:
+    """Returns the path of each library that `file` loads, directly or not."""
+    listing = subprocess.check_output(["ldd", file], text=True)
+    if missing := re.findall(r"^\s*(\S+) => not found", listing, re.MULTILINE):
+        sys.exit(f"{file} needs {', '.join(missing)}, which is not installed; run ./dev need build run package")
+    return {name: Path(path) for name, path in re.findall(r"^\s*(\S+) => (/.+) \(", listing, re.MULTILINE)}
+
+
 def copy_runtime(program: Path, folder: Path) -> None:
-    loaded = dict(re.findall(r"^\s*(\S+) => (/.+) \(", subprocess.check_output(["ldd", program], text=True), re.MULTILINE))
+    loaded = resolved(program)
     folder.mkdir(parents=True, exist_ok=True)
     for name in RUNTIME:
         subprocess.run(["strip", "--strip-unneeded", "-o", folder / name, loaded[name]], check=True)

@@ -22,7 +22,7 @@ import tempfile
 from pathlib import Path
 
 sys.dont_write_bytecode = True  # keeps __pycache__ out of the source tree
-from cxx_runtime import RUNTIME, copy_runtime, gcc_version_of
+from cxx_runtime import RUNTIME, copy_runtime, gcc_version_of, resolved
 from licenses import write_licenses
 
 SOURCE = Path(__file__).resolve().parent.parent
@@ -64,15 +64,6 @@ def run(*command: str | Path, cwd: Path | None = None) -> str:
 
 def needed(file: Path) -> list[str]:
     return run("patchelf", "--print-needed", file).split()
-
-
-def resolved(file: Path) -> dict[str, Path]:
-    """Where the system has what `file` needs, directly or not."""
-    found = re.findall(r"^\s*(\S+) => (/\S+)", run("ldd", file), re.MULTILINE)
-    missing = re.findall(r"^\s*(\S+) => not found", run("ldd", file), re.MULTILINE)
-    if missing:
-        sys.exit(f"make_folder: {file} needs {', '.join(missing)}, which is not installed; run ./dev need build run package")
-    return {name: Path(path) for name, path in found}
 
 
 def copy_qt(folder: Path) -> dict[Path, Path]:
