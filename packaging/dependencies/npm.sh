@@ -14,3 +14,5 @@ need_npm_packages() {
   timeout 300 npm ci --prefix "$folder" --ignore-scripts --no-audit --no-fund --prefer-offline >&2 || { record_failure "$folder"; return 1; }
   echo "$lock" > "$folder/installed"
 }
+
+need_typescript() { need_npm_packages || die "checking the scripts needs TypeScript from npm"; }
