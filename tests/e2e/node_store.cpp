@@ -169,9 +169,8 @@ private slots:
         QElapsedTimer age;
         age.start();
         for (int i = 0; i < 20; ++i) QVERIFY(put(at, "k", std::to_string(i)) > 0);
-        const std::string young = read(at, "k", 5);
-        if (age.elapsed() < 2'000) QCOMPARE(young, std::string("3"));  // older, it may be gone
         QVERIFY(waitUntil([&] { return put(at, "other", "1") > 0 && read(at, "k", 5) == kCompacted; }));
+        QCOMPARE_GE(age.elapsed(), 2'000);  // the retention, which a slow machine can only exceed
         QCOMPARE(read(at, "k", 0), std::string("19"));
     }
 

@@ -9,6 +9,7 @@
 
 #include <QTest>
 
+#include <malloc.h>
 #include <map>
 #include <random>
 #include <string>
@@ -139,10 +140,13 @@ private slots:
 
     // Nothing is kept of what is not finished.
     void givenUp() {
-        IndexRebuild rebuild;
         std::vector<StoredRow> rows;
         for (std::int64_t i = 1; i < 2'000; ++i) rows.push_back({"k", {i, 0}, false, 1, i, 0});
-        rebuild.add(rows);
+        const std::size_t usedBefore = mallinfo2().uordblks;
+        constexpr std::size_t kRebuilds = 100;
+        for (std::size_t i = 0; i < kRebuilds; ++i) IndexRebuild().add(rows);
+        // The allocator's own caches keep far less than one byte for each row.
+        QCOMPARE_LT(mallinfo2().uordblks, usedBefore + kRebuilds * rows.size());
     }
 };
 
