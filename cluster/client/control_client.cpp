@@ -4,6 +4,7 @@
 #include "cluster/base/api_error.h"
 #include "cluster/client/admin_client.h"
 #include "cluster/client/channels_internal.h"
+#include "cluster/client/receipt_call_internal.h"
 #include "cluster/client/session_internal.h"
 #include "cluster/telemetry/codec.h"
 #include "proto/etcd/raft_internal.pb.h"
@@ -192,9 +193,17 @@ private:
         grpc::ClientContext context;
         Response response;
         const auto stub = controlpb::Control::NewStub((*endpoint)->channel);
-        const grpc::Status status = Session::callWithin(
-            context, kControlTimeoutMs, clock,
-            [&](grpc::ClientContext& limited) { return (*stub.*method)(&limited, request, &response); });
+        const grpc::Status status =
+            Session::callWithin(context, kControlTimeoutMs, clock, [&](grpc::ClientContext& limited) {
+                const Receipt receipt = Receipt::current();
+                if (!std::is_same_v<Request, controlpb::TransferRequest> || !receipt.isAwaited())
+                    return (*stub.*method)(&limited, request, &response);
+                // The admin socket has its own thread. The Raft loop has the transfer once it answers a later call.
+                return callWithReceipt((*endpoint)->channel, limited, request, response, Receipt::awaited([&] {
+                                           (void)state();
+                                           receipt.confirm();
+                                       }));
+            });
         if (!status.ok()) return errorOf(status, (*endpoint)->target);
         return response;
     }

@@ -7,6 +7,7 @@
 #include "cluster/base/result.h"
 #include "cluster/client/channels_internal.h"
 #include "cluster/client/etcd_types.h"
+#include "cluster/client/receipt_call_internal.h"
 #include "cluster/telemetry/app_watch.h"
 
 #include <grpcpp/client_context.h>
@@ -108,6 +109,8 @@ base::Result<Response> callEtcd(Endpoints& endpoints, const ClientOptions& optio
                         context.AddMetadata(telemetry::kRequestKeyMetadata, std::to_string(options.requestKey));
                     if (options.onSend) options.onSend();
                     const std::stop_callback cancel(options.stop, [&context] { context.TryCancel(); });
+                    if (const Receipt receipt = Receipt::current(); receipt.isAwaited() && needsLeader(request))
+                        return callWithReceipt((*endpoint)->channel, context, request, response, receipt);
                     return (*stub.*method)(&context, request, &response);
                 },
                 kAnybodyMayAsk<Request>, &stopped, clock);

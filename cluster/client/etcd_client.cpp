@@ -7,6 +7,7 @@
 #include "cluster/client/etcd_calls_internal.h"
 #include "cluster/client/etcd_connection.h"
 #include "cluster/client/paged_range.h"
+#include "cluster/client/receipt.h"
 #include "proto/etcd/rpc.grpc.pb.h"
 
 #include <utility>
@@ -271,7 +272,9 @@ private:
             endpoint.channel, timeoutMs,
             [&](grpc::ClientContext& context) {
                 const auto stream = stub->LeaseKeepAlive(&context);
-                answered = stream->Write(request) && stream->Read(&answer);
+                const bool sent = stream->Write(request);
+                Receipt::current().confirm();  // a stream gets no receipt
+                answered = sent && stream->Read(&answer);
                 stream->WritesDone();
                 if (!answered) return stream->Finish();
                 context.TryCancel();

@@ -6,6 +6,7 @@
 #include "cluster/client/backoff.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/client/etcd_connection.h"
+#include "cluster/client/receipt.h"
 #include "cluster/client/watch_progress.h"
 #include "cluster/telemetry/app_watch.h"
 #include "proto/etcd/rpc.grpc.pb.h"
@@ -88,6 +89,7 @@ public:
             m_endpoints->avoid(*endpoint);  // it may be stopping
             if (!m_created && failures >= 2 && Steady::now() >= giveUpAt) break;
         }
+        m_receipt.confirm();
         if (!m_stop && m_onEnd) m_onEnd(reason);
     }
 
@@ -197,6 +199,7 @@ private:
             const bool repeated = update.created && m_created;
             m_created = m_created || update.created;
             if (!m_stop && update.created && !over && m_options.onConnection) m_options.onConnection(true);
+            if (update.created) m_receipt.confirm();
             if (!m_stop && !repeated && m_onUpdate) m_onUpdate(std::move(update));
             if (over || m_stop) {
                 context.TryCancel();
@@ -281,6 +284,7 @@ private:
     std::function<void(WatchUpdate)> m_onUpdate;
     std::function<void(base::Error)> m_onEnd;
     std::function<bool()> m_keepsDialing;  // whether to go on after the first connection has timed out; may be null
+    const Receipt m_receipt = Receipt::current();  // of the thread that starts the watch
     std::string m_token;                   // of the last stream
     bool m_tokenRenewed = false;           // because the stream before was refused
     bool m_useful = false;                 // the last stream brought events or progress

@@ -2,6 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 #include "cluster/client/denial.h"
+#include "cluster/client/receipt_call_internal.h"
 #include "cluster/client/session_internal.h"
 #include "proto/etcd/rpc.grpc.pb.h"
 
@@ -121,7 +122,11 @@ grpc::Status Session::authenticate(const std::shared_ptr<grpc::Channel>& channel
     request.set_name(m_user);
     request.set_password(m_password);
     etcdserverpb::AuthenticateResponse answer;
-    const grpc::Status status = etcdserverpb::Auth::NewStub(channel)->Authenticate(&context, request, &answer);
+    // A login waits for a quorum, so its receipt has to count for the request that follows it.
+    const Receipt receipt = Receipt::current();
+    const grpc::Status status = receipt.isAwaited()
+                                    ? callWithReceipt(channel, context, request, answer, receipt)
+                                    : etcdserverpb::Auth::NewStub(channel)->Authenticate(&context, request, &answer);
     // A learner gives no token, but answers some calls without.
     const ApiError refusal = base::apiErrorNamed(status.error_message());
     if (refusal == ApiError::notSupportedForLearner) return grpc::Status::OK;

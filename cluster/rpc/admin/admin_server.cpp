@@ -19,6 +19,11 @@ constexpr base::Nanoseconds kLastBatches = 100 * base::kMillisecond;
 AdminServer::AdminServer(TelemetrySource& source, EdgeServer::Log log)
     : m_telemetry(source), m_server(m_edge, &m_methods, nullptr, EdgeLimits(), Http1Options(), std::move(log)) {
     m_telemetry.registerMethods(m_methods);
+    // A response follows the events that happened before its call, so the caller can then kill the node and lose none.
+    m_methods.setRunner([this](UnaryCall& call) {
+        m_telemetry.flush();
+        call.info().method->handle(call);
+    });
 }
 
 base::Status AdminServer::start(const std::string& path) {

@@ -36,6 +36,7 @@ class TelemetryStream final : public StreamCall, Task {
 public:
     explicit TelemetryStream(TelemetryService& service) : m_service(service), m_source(service.m_source) {}
     void lastBatch();
+    void flush();
 
 private:
     void opened() override;
@@ -85,6 +86,14 @@ void TelemetryService::finishAll() {
     m_stopping = true;
     const std::set<TelemetryStream*> streams = m_streams;
     for (TelemetryStream* stream : streams) stream->lastBatch();
+}
+
+void TelemetryService::flush() {
+    for (TelemetryStream* stream : std::set(m_streams)) stream->flush();
+}
+
+void TelemetryStream::flush() {
+    if (m_begun) pump();
 }
 
 void TelemetryStream::opened() {

@@ -22,6 +22,7 @@ public:
     void registerMethods(MethodTable& table);
     // Ends the streams after a last batch. Edge thread.
     void finishAll();
+    void flush();  // sends the events that are waiting for their batch; edge thread
     bool hasStreams() const { return !m_streams.empty(); }  // edge thread
 
 private:

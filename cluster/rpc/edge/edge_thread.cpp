@@ -226,6 +226,8 @@ void EdgeThread::end() {
     runAndWait([this] { std::exchange(m_loop, nullptr)->ended(); });
 }
 
+void EdgeThread::runLoopInThisTurn() { m_turnsHeld = kTurnsHeldMax; }
+
 void EdgeThread::runLoop(bool moreMayCome) {
     if (m_now < m_loopDue) {
         if (!m_loop->hasWork()) return;

@@ -67,6 +67,7 @@ public:
     void read(std::size_t bytes) { m_pause.read(bytes); }  // from a connection, in this turn
     // `work` runs once, at the end of this turn, before the thread sleeps. What asks for another end runs in it, too.
     void atTurnEnd(Task& work);
+    void runLoopInThisTurn();  // if it has work, instead of waiting for more input
 
 private:
     friend class EdgeTimer;

@@ -5,6 +5,7 @@
 
 #include "cluster/rpc/edge/grpc_framing.h"
 #include "cluster/rpc/edge/nghttp2_headers.h"
+#include "cluster/telemetry/receipt_metadata.h"
 
 #include <algorithm>
 #include <array>
@@ -24,6 +25,13 @@ std::string_view codeText(const CallStatus& status) { return kCodes[static_cast<
 void submitGrpcHeaders(Http2Session& session, Http2Stream& stream) {
     static const nghttp2_nv kHeaders[] = {literalHeader(":status", "200"),
                                           literalHeader("content-type", "application/grpc")};
+    session.submitResponse(stream, kHeaders, std::size(kHeaders));
+}
+
+void submitGrpcReceipt(Http2Session& session, Http2Stream& stream) {
+    static const nghttp2_nv kHeaders[] = {literalHeader(":status", "200"),
+                                          literalHeader("content-type", "application/grpc"),
+                                          literalHeader(telemetry::kReceiptMetadata, "true")};
     session.submitResponse(stream, kHeaders, std::size(kHeaders));
 }
 

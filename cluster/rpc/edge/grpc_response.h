@@ -14,6 +14,7 @@
 namespace raftarium::rpc {
 
 void submitGrpcHeaders(Http2Session& session, Http2Stream& stream);
+void submitGrpcReceipt(Http2Session& session, Http2Stream& stream);  // see telemetry::kReceiptMetadata
 // For a call that has sent no headers.
 void submitGrpcStatusOnly(Http2Session& session, std::int32_t stream, const CallStatus& status);
 void submitGrpcTrailers(Http2Session& session, Http2Stream& stream, const CallStatus& status);

@@ -44,7 +44,8 @@ GrpcUnary::GrpcUnary(const EdgeContext& context, GrpcUnaryPool& pool)
       m_reader(context.limits.receiveMessageBytesMax),
       m_deadline(context.edge) {}
 
-void GrpcUnary::begin(CallInfo&& info) {
+void GrpcUnary::begin(CallInfo&& info, bool wantsReceipt) {
+    m_wantsReceipt = wantsReceipt;
     m_info = std::move(info);
     m_began = m_edge.now();
     if (m_context.figures != nullptr) m_context.figures->started(*m_info.method, m_info);
@@ -99,6 +100,11 @@ void GrpcUnary::dispatch() {
     if (const CallStatus admitted = m_context.methods->admit(*m_info.method, m_info); !admitted.ok())
         return end(admitted, {});
     m_handling = true;
+    if (m_wantsReceipt) {  // sockets are written at the end of the turn, so the Raft loop gets the request first
+        m_sentReceipt = true;
+        submitGrpcReceipt(*m_session, *this);
+        m_edge.runLoopInThisTurn();
+    }
     m_context.methods->handle(*this);
 }
 
@@ -124,17 +130,24 @@ void GrpcUnary::end(const CallStatus& status, Payload&& response) {
         }
     }
     if (m_session == nullptr) return;
-    if (!status.ok()) return submitGrpcStatusOnly(*m_session, m_id, status);
-    owe(response.size());
-    m_writer.begin(std::move(response));
+    if (status.ok()) {
+        owe(response.size());
+        m_writer.begin(std::move(response));
+    } else if (m_sentReceipt) {
+        m_trailers = status;
+    } else {
+        return submitGrpcStatusOnly(*m_session, m_id, status);
+    }
+    if (m_sentReceipt) return m_session->resume(*this);
     submitGrpcHeaders(*m_session, *this);
 }
 
 Http2Stream::Produced GrpcUnary::produce(char* out, std::size_t length) {
-    const std::size_t written = m_writer.produce(out, length);
+    if (!m_ended) return {0, Produced::Next::wait};
+    const std::size_t written = m_trailers.ok() ? m_writer.produce(out, length) : 0;
     if (!m_writer.done()) return {written, Produced::Next::more};
     taken(*m_session);
-    submitGrpcTrailers(*m_session, *this, {});
+    submitGrpcTrailers(*m_session, *this, m_trailers);
     return {written, Produced::Next::trailers};
 }
 
@@ -169,6 +182,7 @@ void GrpcUnary::giveBack() {
     m_writer.clear();
     m_abandoned.store(false, std::memory_order_relaxed);
     m_ended = false;
+    if (std::exchange(m_sentReceipt, false)) m_trailers = {};
     m_pool.giveBack(*this);
 }
 

@@ -40,7 +40,7 @@ private:
 
 class GrpcUnary final : public UnaryCall, public Http2Stream {
 public:
-    void begin(CallInfo&& info);
+    void begin(CallInfo&& info, bool wantsReceipt = false);
 
     void data(std::string_view bytes) override;
     void inputEnded() override;
@@ -74,6 +74,8 @@ private:
     bool m_waiting = false;   // for the client to take responses, then its handler goes on
     bool m_handling = false;  // the handler has not ended the call
     bool m_ended = false;     // the outcome is known to the client
+    bool m_wantsReceipt = false, m_sentReceipt = false;
+    CallStatus m_trailers;  // a failure that follows a receipt
 };
 
 }  // namespace raftarium::rpc

@@ -6,6 +6,7 @@
 #include "cluster/base/numbers.h"
 #include "cluster/rpc/edge/grpc_framing.h"
 #include "cluster/telemetry/app_watch.h"
+#include "cluster/telemetry/receipt_metadata.h"
 
 #include <algorithm>
 #include <utility>
@@ -137,6 +138,8 @@ void RequestHeaders::setKnown(std::string_view name) {
             break;
         case sizeof telemetry::kRequestKeyMetadata - 1:
             if (name == telemetry::kRequestKeyMetadata) set(Known::requestKey);
+            static_assert(sizeof telemetry::kReceiptMetadata == sizeof telemetry::kRequestKeyMetadata);
+            if (name == telemetry::kReceiptMetadata) set(Known::receipt);
             break;
         case 18:
             if (name == "client-api-version") set(Known::clientApiVersion);

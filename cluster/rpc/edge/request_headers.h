@@ -36,6 +36,7 @@ public:
         host,
         background,
         requestKey,
+        receipt,
         count_
     };
     static constexpr std::size_t kMaxBytes = 1

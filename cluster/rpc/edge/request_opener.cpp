@@ -73,7 +73,7 @@ Http2Stream* openGrpcCall(Http2Session& session, std::int32_t id, const RequestH
     info.appKey = base::parseNumber<std::uint64_t>(headers.value(KnownPath::requestKey)).value_or(0);
     if (info.method->kind != MethodKind::unary) return new GrpcStream(context, std::move(info));
     GrpcUnary& call = context.unaryCalls->take(context);
-    call.begin(std::move(info));
+    call.begin(std::move(info), headers.has(KnownPath::receipt));
     return &call;
 }
 

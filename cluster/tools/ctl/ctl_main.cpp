@@ -6,12 +6,14 @@
 #include "cluster/base/shell_word.h"
 #include "cluster/base/text.h"
 #include "cluster/base/typed_syntax.h"
+#include "cluster/client/receipt.h"
 #include "cluster/os/atomic_write.h"
 #include "cluster/tools/ctl/ctl_endpoint_flags.h"
 #include "cluster/tools/ctl/ctl_program.h"
 #include "cluster/tools/ctl/ctl_usage.h"
 
 #include <cstdio>
+#include <cstdlib>
 #include <span>
 
 using namespace raftarium;
@@ -28,6 +30,12 @@ void warnOfLookAlikes(std::span<char*> arguments) {
                      correction->character.english().c_str());
 }
 
+client::Receipt receiptForConsole() {
+    if (std::getenv(client::kReceiptVariable) == nullptr) return {};
+    ::unsetenv(client::kReceiptVariable);  // it is not meant for the programs that a command starts
+    return client::Receipt::awaited([] { std::fputc(client::kReceiptByte, stderr); });
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
@@ -40,6 +48,7 @@ int main(int argc, char** argv) {
     tools::addProgramFor(commands, typed);
     if (const int code = tools::parse(commands, typed); code >= 0) return code;
     os::deletePartialFileOnSignals();
+    const client::Receipt::Scope scope(receiptForConsole());
     base::Status done = tools::checkEndpointFlags(commands);
     if (done) done = commands.run();
     if (done) return 0;
