@@ -8,6 +8,9 @@
 #include "cluster/control/given/first_disks.h"
 #include "cluster/control/supervisor/local_cluster.h"
 
+#include <algorithm>
+#include <thread>
+
 namespace raftarium::control {
 
 base::Status startCluster(Cluster& cluster, GivenLogsStart start, LiveFeed* feed) {
@@ -31,6 +34,13 @@ base::Status startCluster(Cluster& cluster, GivenLogsStart start, LiveFeed* feed
     for (const std::string& node : takeNodesToKill(spec))
         if (auto killed = supervisor->killAtStart(node); !killed) return killed;
     return start == GivenLogsStart::timersHeld && wasRunning ? apply(RunClock{}) : base::Status();
+}
+
+void awaitStartingNodes(Cluster& cluster, std::chrono::milliseconds timeout) {
+    const auto isStarting = [](const auto& node) { return node.process == observe::ProcessState::starting; };
+    const auto deadline = std::chrono::steady_clock::now() + timeout;
+    while (std::ranges::any_of(cluster.status().nodes, isStarting) && std::chrono::steady_clock::now() < deadline)
+        std::this_thread::sleep_for(std::chrono::milliseconds(20));
 }
 
 }  // namespace raftarium::control

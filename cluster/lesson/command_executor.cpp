@@ -4,8 +4,10 @@
 #include "cluster/lesson/command_executor.h"
 
 #include "cluster/base/api_error.h"
+#include "cluster/client/receipt.h"
 #include "cluster/control/action/action_needs.h"
 #include "cluster/control/action/timer_actions.h"
+#include "cluster/control/start_cluster.h"
 #include "cluster/control/why_not.h"
 #include "cluster/lesson/action_kinds.h"
 #include "cluster/lesson/experiment.h"
@@ -25,7 +27,7 @@ constexpr std::int64_t kResponseTimeoutMs = 20'000;
 constexpr std::int64_t kRefusalTimeoutMs = 4'000;         // no response for this long counts as the expected failure
 constexpr std::int64_t kBackgroundTimeoutMs = 3'600'000;  // a class may discuss a hanging request for a long time
 constexpr base::Nanoseconds kRetryIntervalNs = 200 * base::kMillisecond;
-constexpr std::chrono::milliseconds kStartTimeout{10'000}, kStartPollInterval{20};
+constexpr std::chrono::milliseconds kStartTimeout{10'000};
 
 // A command that got no response may still have taken effect, so only some commands are safe to repeat.
 bool isRepeatable(const Command& command) {
@@ -60,15 +62,6 @@ std::int64_t timeoutMsOf(const Command& command) {
     return command.refused && !command.request<requests::Fill>() ? kRefusalTimeoutMs : kResponseTimeoutMs;
 }
 
-// Telemetry can show a calm cluster while the supervisor still lists a node as starting. Such a node gets link faults
-// late, and is reported as starting again after a pause.
-void awaitStartingNodes(control::Cluster& cluster) {
-    const auto isStarting = [](const auto& node) { return node.process == observe::ProcessState::starting; };
-    const auto deadline = std::chrono::steady_clock::now() + kStartTimeout;
-    while (std::ranges::any_of(cluster.status().nodes, isStarting) && std::chrono::steady_clock::now() < deadline)
-        std::this_thread::sleep_for(kStartPollInterval);
-}
-
 std::int64_t newLeaseId() {
     std::random_device random;
     return static_cast<std::int64_t>(((std::uint64_t{random()} << 32 | random()) & INT64_MAX) | 1);
@@ -92,6 +85,9 @@ CommandResult CommandExecutor::execute(Command command) {
     if (command.until() != nullptr || !command.placeholders.empty())
         return {base::Error{base::Errc::internal, "only a Run can evaluate conditions and placeholders"}, {}};
     const std::lock_guard lock(m_mutex);
+    // These can take long, and have no single request whose receipt the user's next command could wait for.
+    if (std::holds_alternative<PlaySchedule>(command.body) || command.request<requests::ControlWatch>())
+        client::Receipt::current().confirm();
     if (const auto* dismiss = std::get_if<DismissClients>(&command.body)) {
         for (const std::string& name : dismiss->names) m_clients.remove(name);
         return {};
@@ -111,11 +107,18 @@ CommandResult CommandExecutor::execute(Command command) {
     }
     // Commands that are retried when a node is not ready need not wait for it, and neither do those that start nodes.
     const bool isRetried = command.request() != nullptr && !command.background && !command.refused;
-    if (!isRetried && !isActionOf<control::StartNode, control::StartAll>(command)) awaitStartingNodes(*m_cluster);
+    if (!isRetried && !isActionOf<control::StartNode, control::StartAll>(command))
+        control::awaitStartingNodes(*m_cluster, kStartTimeout);
     if (command.background) {
         if (std::holds_alternative<PlaySchedule>(command.body))
             return {base::Error{base::Errc::invalidArgument, "a schedule cannot be played in the background"}, {}};
-        m_background.emplace_back([this, command] { executeInBackground(command); });
+        const client::Receipt receipt = client::Receipt::awaited();
+        m_background.emplace_back([this, command, receipt] {
+            const client::Receipt::Scope scope(receipt);
+            executeInBackground(command);
+            receipt.confirm();
+        });
+        receipt.await(*m_cluster->clock());  // or the next command could overtake this one
         return {};
     }
     if (isActionOf<control::StopClock, control::StepClock>(command)) m_stoppedClock = true;

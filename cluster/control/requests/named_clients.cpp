@@ -3,6 +3,7 @@
 
 #include "cluster/control/requests/named_clients.h"
 
+#include "cluster/client/receipt.h"
 #include "cluster/control/requests/lock_client.h"
 #include "cluster/control/requests/request_status.h"
 #include "cluster/control/spec/tls_files.h"
@@ -31,6 +32,15 @@ client::ClientOptions requestOptions(const ClientRequest& request, const Cluster
     return options;
 }
 
+// A node that is frozen or down cannot send a receipt.
+void confirmUnlessUp(const ClusterStatus& cluster, observe::NodeId id) {
+    const bool isUp = std::ranges::any_of(cluster.nodes, [id](const NodeStatus& node) {
+        return node.spec.id == id && node.process != observe::ProcessState::paused &&
+               node.process != observe::ProcessState::stopped;
+    });
+    if (!isUp) client::Receipt::current().confirm();
+}
+
 }  // namespace
 
 base::Result<ClientResponse> NamedClients::send(const ClientRequest& request, std::int64_t timeoutMs,
@@ -50,8 +60,10 @@ base::Result<ClientResponse> NamedClients::send(const ClientRequest& request, st
     status->node = node->spec.id;
     const ClientReporter::Ticket ticket = m_reporter.begin(std::move(*status));
     m_watches.cancel(request.client);  // its new request replaces its watch
+    confirmUnlessUp(cluster, node->spec.id);
     if (const auto* const watch = request.as<requests::Watch>()) {
         m_watches.create(*watch, std::move(options), ticket);
+        client::Receipt::current().await(*m_cluster->clock(), stop);
         return ClientResponse{watch->name};
     }
     return sendAndReport(request, std::move(options), ticket, cluster.spec.directory, false);
@@ -96,7 +108,9 @@ void NamedClients::lock(const std::string& client, const std::string& node, std:
     status.operation.kind = telemetry::OperationKind::otherRequest;
     status.operation.key = kLockKey;
     status.operation.number = kLockTtlSeconds;
-    holdLock(std::move(options), m_reporter, m_reporter.begin(std::move(status)), onSettled);
+    const ClientReporter::Ticket ticket = m_reporter.begin(std::move(status));
+    confirmUnlessUp(cluster, member->spec.id);
+    holdLock(std::move(options), m_reporter, ticket, onSettled);
 }
 
 NamedClients::Continuation NamedClients::resume(const telemetry::ClientStatus& status, std::int64_t timeoutMs,
@@ -124,9 +138,14 @@ NamedClients::Continuation NamedClients::resume(const telemetry::ClientStatus& s
         client::ClientOptions options = requestOptions(asLogin, cluster.spec, *node, timeoutMs);
         options.stop = stop;
         options.clock = m_cluster->clock();
-        if (status.verb == ClientVerb::lock) return holdLock(std::move(options), m_reporter, ticket, [] {});
-        if (const auto* const watch = request->as<requests::Watch>())
-            return m_watches.create(*watch, std::move(options), ticket);
+        confirmUnlessUp(cluster, status.node);
+        const client::Receipt receipt = client::Receipt::current();
+        if (status.verb == ClientVerb::lock)
+            return holdLock(std::move(options), m_reporter, ticket, [&receipt] { receipt.confirm(); });
+        if (const auto* const watch = request->as<requests::Watch>()) {
+            m_watches.create(*watch, std::move(options), ticket);
+            return receipt.await(*m_cluster->clock(), stop);
+        }
         options.onSend = onSend;
         const std::int64_t waitedMs = (options.clock->monotonicNow() - status.sentNs) / base::kMillisecond;
         options.requestTimeoutMs = std::max<std::int64_t>(timeoutMs - waitedMs, 1);

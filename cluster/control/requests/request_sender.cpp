@@ -7,6 +7,7 @@
 #include "cluster/base/coding.h"
 #include "cluster/client/etcd_client.h"
 #include "cluster/client/key_writer.h"
+#include "cluster/client/receipt.h"
 #include "cluster/control/requests/auth_requests.h"
 #include "cluster/control/store/store_actions.h"
 
@@ -31,7 +32,8 @@ base::Result<ClientResponse> sendBody(client::EtcdClient& client, const requests
     std::mutex mutex;
     base::Status failed;
     std::int64_t revision = 0;
-    const auto work = [&] {
+    const auto work = [&, receipt = client::Receipt::current()] {
+        const client::Receipt::Scope scope(receipt);
         for (std::int64_t i = next++; i < request.count; i = next++) {
             const auto put = client.put(request.prefix + std::to_string(i), value);
             const std::lock_guard lock(mutex);

@@ -44,6 +44,7 @@ std::size_t bytesOf(const RunInput& input) { return kBytesPerInput + input.reque
 RunDriver::RunDriver(Parts parts)
     : m_parts(std::move(parts)), m_clock(*m_parts.table.clock()), m_changes(m_parts.perform, m_parts.reportFailure) {
     m_parts.clock.setListener([this](std::optional<clock::Settled>& settled) { return onSettled(settled); });
+    m_parts.clock.setRequestAdmitter([this] { admitWaitingRequests(); });
     m_thread = std::jthread([this](const std::stop_token& stop) { followRealTime(stop); });
 }
 
@@ -104,14 +105,17 @@ base::Nanoseconds RunDriver::doWhatIsDue() {
     // While another thread moves the clock, waiting for it is cheaper than being woken by each turn.
     if (waitNs > 0 && !isRequested && !m_parts.clock.isHeld()) return std::min(waitNs, run_driver::kMaxSleepNs);
 
-    const ClockDriver::Hold hold(m_parts.clock);  // this moves the nodes to the present
+    const ClockDriver::Hold hold(m_parts.clock);  // this moves the nodes to the present, and admits their requests
+    return 0;
+}
+
+void RunDriver::admitWaitingRequests() {
     for (const std::uint64_t node : m_parts.clock.owner().nodesWithRequests()) {
         if (m_requestInstantNs != m_clock.timerNow()) moveToNewInstant();
         if (!isActive() || admit(node, {})) continue;
         // The node may have been killed just now.
         if (m_parts.clock.advanceTo(0) && m_members.contains(node)) cutOff(Cutoff::Reason::stuckNode);
     }
-    return 0;
 }
 
 void RunDriver::moveToNewInstant() {

@@ -34,7 +34,7 @@ public:
     explicit RunDriver(Parts parts);  // needs no Hold, and neither does the destructor
     ~RunDriver();
 
-    bool isActive() const { return m_clock.isInLockstep(); }
+    bool isActive() const { return m_parts.clock.isInLockstep(); }
     const Run& run() const { return m_run; }
     base::Nanoseconds lastOthersWriteNs() const { return m_lastOthersWriteNs; }
 
@@ -66,6 +66,7 @@ private:
 
     void followRealTime(const std::stop_token& stop);
     base::Nanoseconds doWhatIsDue();
+    void admitWaitingRequests();
     base::Status admit(std::uint64_t node, const std::string& replayed);
     base::Status replayInput(const RunInput& input);
     Outcome beginChange(const Action& action);

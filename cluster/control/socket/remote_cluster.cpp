@@ -5,6 +5,7 @@
 
 #include "cluster/base/byte_text.h"
 #include "cluster/base/json_limits.h"
+#include "cluster/client/receipt.h"
 #include "cluster/control/action/action_needs.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/socket/line_socket.h"
@@ -128,6 +129,10 @@ base::Result<json> RemoteCluster::call(const json& request, std::chrono::seconds
             if (followsClock && !m_clock->hasReached(deadlineNs)) continue;
             return unanswered(m_spec.name, within);
         }
+        if (line == R"({"receipt":true})") {
+            client::Receipt::current().confirm();
+            continue;
+        }
         if (!line.starts_with("{\"progress\":")) return readAnswer(line);
         const json told = base::parseLimitedJson<json>(line);
         const auto count = [&told](const char* path) {
@@ -195,6 +200,7 @@ base::Result<ActionOutcome> RemoteCluster::apply(const Action& action) {
     if (std::holds_alternative<ImportKeys>(action) || (onStore && writesAllowed())) return performHere(action);
     json request{{"op", "apply"}, {"by", program_invocation_short_name}, {"action", actionToJson(action)}};
     if (isProgressAsked()) request["progress"] = true;
+    if (client::Receipt::current().isAwaited()) request["receipt"] = true;
     if (const Login login = Logins::of(m_spec.name); !login.user.empty()) {
         request["user"] = login.user;
         request["password"] = login.password;

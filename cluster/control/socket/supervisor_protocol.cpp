@@ -6,6 +6,7 @@
 #include "cluster/base/api_error.h"
 #include "cluster/base/coding.h"
 #include "cluster/base/json_limits.h"
+#include "cluster/client/receipt.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/socket/rewind_protocol.h"
@@ -334,6 +335,8 @@ std::string answer(Cluster& cluster, const std::string& request, const Asked& as
     if (!object.is_object()) return errorLine({Errc::invalidArgument, "a request must be a JSON object"});
     try {
         const auto op = object.at("op").get<std::string>();
+        const client::Receipt::Scope scope(object.value("receipt", false) ? client::Receipt::current()
+                                                                          : client::Receipt());
         if (op == "status") return toLine({{"ok", true}, {"status", statusForOthers(cluster.status())}});
         if (op == "apply") {
             auto action = actionFromJson(object.at("action"));

@@ -8,6 +8,7 @@
 //                       with "user":"ada","password":"..." where the cluster checks users
 //                       with "progress":true it is told how far that is, and may end it by shutting its side of the
 //                       connection
+//   supervisor          {"receipt":true}  once the action has taken effect, if the request had "receipt":true
 //   supervisor          {"progress":{"done":200,"all":5000}}  any number of these, then
 //   supervisor          {"ok":true,"outcome":{...}}
 //   client              {"op":"done","by":"raftariumctl","action":{...},"error":"..."}   what it did without us, and

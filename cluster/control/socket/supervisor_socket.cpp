@@ -3,6 +3,7 @@
 
 #include "cluster/control/socket/supervisor_socket.h"
 
+#include "cluster/client/receipt.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/socket/line_socket.h"
 #include "cluster/control/socket/supervisor_protocol.h"
@@ -127,6 +128,8 @@ void SupervisorSocket::serve(Connection& connection) {
                 const bool left = ::recv(fd, &end, 1, MSG_PEEK | MSG_DONTWAIT) == 0;
                 return !left && sendAll(fd, toLine({{"progress", {{"done", done}, {"all", all}}}}));
             });
+            const client::Receipt::Scope scope(
+                client::Receipt::awaited([fd] { sendAll(fd, toLine({{"receipt", true}})); }));
             sendAll(fd, m_answer(line, folderOfPeer(fd)));
         }
     }

@@ -28,15 +28,15 @@ ClockDriver::Hold::Hold(ClockDriver& driver) : m_driver(driver) {
     ++driver.m_waitingThreads;
     driver.m_mutex.lock();
     --driver.m_waitingThreads;
-    const clock::ClusterClock& clock = *driver.m_table.clock();
-    if (++driver.m_holds > 1 || !clock.isInLockstep()) return;
+    if (++driver.m_holds > 1 || !driver.isInLockstep()) return;
     driver.m_owner->setLimit(0);
-    (void)driver.advanceTo(clock.state().limitNs);
+    (void)driver.advanceTo(driver.m_table.clock()->state().limitNs);
+    if (driver.isInLockstep()) driver.m_admitRequests();
 }
 
 ClockDriver::Hold::~Hold() {
     const clock::ClusterClock& clock = *m_driver.m_table.clock();
-    if (--m_driver.m_holds == 0 && clock.isInLockstep()) {
+    if (--m_driver.m_holds == 0 && m_driver.isInLockstep()) {
         const auto settled = m_driver.settle();
         if (settled && clock.isInLockstep()) m_driver.m_owner->setLimit(settled->nextDueNs);
         clock.file()->wakeSupervisor();  // RunDriver waits for the limit
@@ -47,11 +47,13 @@ ClockDriver::Hold::~Hold() {
 void ClockDriver::takeOver() {
     const Hold hold(*this);
     if (m_owner) m_owner->takeOver();
+    m_isOwner = true;
 }
 
 void ClockDriver::release() {
     const Hold hold(*this);
     if (m_owner) m_owner->set(true, 1);
+    m_isOwner = false;
 }
 
 void ClockDriver::report(bool requested) const {

@@ -55,6 +55,10 @@ public:
     private:
         ClockDriver& m_driver;
     };
+    // The clock's file may also be in lockstep for a supervisor that has crashed, or for one that has taken over.
+    bool isInLockstep() const { return m_isOwner && m_table.clock()->isInLockstep(); }
+    // A Hold calls this first, so that nothing overtakes a request that has reached its node.
+    void setRequestAdmitter(std::function<void()> admit) { m_admitRequests = std::move(admit); }
     bool isHeld() const { return m_holds > 0; }
     bool isWanted() const { return m_waitingThreads > 0; }  // another thread waits for a Hold
     // This is called whenever the nodes have settled in lockstep, or with nothing if they could not. Its error ends an
@@ -79,7 +83,9 @@ private:
     std::recursive_mutex m_mutex;
     std::atomic<int> m_waitingThreads = 0;
     std::atomic<int> m_holds = 0;
+    std::atomic<bool> m_isOwner = false;  // from takeOver() until release()
     Listener m_listener;
+    std::function<void()> m_admitRequests;
     base::Nanoseconds m_interruptionNs = clock::kNever;
     std::optional<clock::ClockOwner> m_owner;
     NodeTable& m_table;

@@ -3,6 +3,7 @@
 
 // This file dispatches each action to the component that performs it, and publishes the action as an event.
 #include "cluster/base/clock.h"
+#include "cluster/client/receipt.h"
 #include "cluster/control/action/action_needs.h"
 #include "cluster/control/store/store_actions.h"
 #include "cluster/control/supervisor/action_event.h"
@@ -41,9 +42,18 @@ struct LocalCluster::Performer {
     }
     Outcome operator()(const StopAll&) { return outcomeOf(on.stopNodes()); }
     Outcome operator()(const StopNode& a) { return outcomeOf(on.m_processes.stop(a.node)); }
-    Outcome operator()(const KillNode& a) { return outcomeOf(on.m_processes.kill(a.node)); }
-    Outcome operator()(const PowerOff&) { return outcomeOf(powerOff(on.m_table, on.m_processes, on.m_clock)); }
-    Outcome operator()(const PauseNode& a) { return outcomeOf(on.m_processes.pause(a.node)); }
+    Outcome operator()(const KillNode& a) {
+        flushEvents(a.node);
+        return outcomeOf(on.m_processes.kill(a.node));
+    }
+    Outcome operator()(const PowerOff&) {
+        flushEvents("*");
+        return outcomeOf(powerOff(on.m_table, on.m_processes, on.m_clock));
+    }
+    Outcome operator()(const PauseNode& a) {
+        flushEvents(a.node);
+        return outcomeOf(on.m_processes.pause(a.node));
+    }
     Outcome operator()(const ResumeNode& a) { return outcomeOf(on.m_processes.resume(a.node)); }
 
     // --- Membership
@@ -154,6 +164,14 @@ struct LocalCluster::Performer {
     }
 
 private:
+    // A node batches its events for a few milliseconds, but sends them before it answers a control call. Without this,
+    // nobody would see what it did with the previous command.
+    void flushEvents(const std::string& name) const {
+        if (!on.clock()->isShared() || on.clock()->isRewinding()) return;
+        for (const NodeEntry& node : on.m_calls.listening())
+            if (name == "*" || name == node.spec.name)
+                if (const auto control = on.m_calls.controlOf(node)) (void)(*control)->state();
+    }
     // Starting a node after the cluster was stopped starts a new supervisor.
     template <typename Start>
     Outcome begun(const Start& start) {
@@ -203,12 +221,14 @@ base::Result<ActionOutcome> LocalCluster::applyBy(const Action& action, const st
         if (clock()->rewinds() == rewinds)
             reportTaken(std::move(event), outcome ? std::nullopt : std::optional(outcome.error().text));
     };
-    if (!m_rewinder)
+    if (!m_rewinder) {
         applyNow();
-    else if (const auto later = m_rewinder->runAction(action, applyNow); unfinished != nullptr)
+    } else if (const auto later = m_rewinder->runAction(action, applyNow); unfinished != nullptr) {
         *unfinished = later;
-    else if (later.valid())
+    } else if (later.valid()) {
+        client::Receipt::current().confirm();
         outcome = later.get();
+    }
     if (std::holds_alternative<StopAll>(action)) endSupervision();
     return outcome;
 }
