@@ -118,7 +118,9 @@ base::Result<json> RemoteCluster::call(const json& request, std::chrono::seconds
     std::string line;
     if (!reader.next(line)) return gone(m_spec.name);
     if (auto greeted = checkGreeting(line, m_spec.name); !greeted) return greeted.error();
-    if (!sendAll(socket->get(), toLine(request))) return gone(m_spec.name);
+    json sent = request;
+    if (client::Receipt::current().isAwaited()) sent["receipt"] = true;
+    if (!sendAll(socket->get(), toLine(sent))) return gone(m_spec.name);
     // An action may wait for a quorum, which takes longer on a slow or paused clock.
     const bool followsClock = request.at("op") == "apply" && m_clock->isShared();
     const base::Nanoseconds deadlineNs = m_clock->monotonicNow() + within.count() * base::kSecond;
@@ -200,7 +202,6 @@ base::Result<ActionOutcome> RemoteCluster::apply(const Action& action) {
     if (std::holds_alternative<ImportKeys>(action) || (onStore && writesAllowed())) return performHere(action);
     json request{{"op", "apply"}, {"by", program_invocation_short_name}, {"action", actionToJson(action)}};
     if (isProgressAsked()) request["progress"] = true;
-    if (client::Receipt::current().isAwaited()) request["receipt"] = true;
     if (const Login login = Logins::of(m_spec.name); !login.user.empty()) {
         request["user"] = login.user;
         request["password"] = login.password;

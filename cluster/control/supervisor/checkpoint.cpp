@@ -35,7 +35,7 @@ base::Status Members::checkpoint(const std::string& name) {
 }
 
 base::Status Members::whileStill(const std::function<base::Status(const ClusterSpec&)>& read) {
-    const MutexLock lock(m_mutex);
+    const auto lock = awaitEarlierChanges();
     std::vector<std::string> paused;
     const auto copyNow = [&]() -> base::Status {
         // In lockstep, the caller holds the clock, so the nodes are idle already.

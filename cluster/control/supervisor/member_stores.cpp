@@ -33,7 +33,7 @@ void dropRestored(const ClusterSpec& spec) {
 
 // No node's data is touched until the new directories of all nodes are complete.
 base::Status Members::restore(const std::string& snapshot) {
-    const MutexLock lock(m_mutex);
+    const auto lock = awaitEarlierChanges();
     ClusterSpec spec = m_table.spec();
     makeFirstMembers(spec);
     dropRestored(spec);
@@ -49,7 +49,7 @@ base::Status Members::restore(const std::string& snapshot) {
 }
 
 base::Status Members::damage(const std::string& name, const std::string& key) {
-    const MutexLock lock(m_mutex);
+    const auto lock = awaitEarlierChanges();
     const auto index = m_table.find(name);
     if (!index) return index.error();
     return damageStore(m_processes.program(), m_table.at(*index).spec, key);

@@ -3,6 +3,7 @@
 
 #include "cluster/control/supervisor/members.h"
 
+#include "cluster/client/receipt.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/given/first_disks.h"
 #include "cluster/control/rewind/run_files.h"
@@ -75,9 +76,18 @@ bool hasData(const NodeSpec& node) {
 
 }  // namespace
 
+// The earlier change may be waiting for a paused clock, so the caller's next command must not wait for this one.
+std::unique_lock<std::mutex> Members::awaitEarlierChanges() {
+    std::unique_lock lock(m_mutex, std::try_to_lock);
+    if (lock) return lock;
+    client::Receipt::current().confirm();
+    lock.lock();
+    return lock;
+}
+
 // A stepped task may wait through a whole pause, so it holds no lock. The tasks are queued instead.
-std::unique_lock<Mutex> Members::lockForChange() {
-    return SteppedTask::current() != nullptr ? std::unique_lock<Mutex>() : std::unique_lock(m_mutex);
+std::unique_lock<std::mutex> Members::lockForChange() {
+    return SteppedTask::current() != nullptr ? std::unique_lock<std::mutex>() : awaitEarlierChanges();
 }
 
 base::Result<std::string> Members::add(bool learner) {
@@ -161,7 +171,7 @@ base::Status Members::remove(const std::string& name) {
 }
 
 base::Status Members::forceNew(const std::string& name) {
-    const MutexLock lock(m_mutex);
+    const auto lock = awaitEarlierChanges();
     const auto index = m_table.find(name);
     if (!index) return index.error();
     if (!hasData(m_table.at(*index).spec))

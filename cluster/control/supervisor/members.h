@@ -7,12 +7,12 @@
 
 #include "cluster/base/result.h"
 #include "cluster/control/supervisor/member_changes.h"
-#include "cluster/control/supervisor/mutex.h"
 #include "cluster/control/supervisor/node_table.h"
 #include "cluster/control/supervisor/processes.h"
 
 #include <cstdint>
 #include <functional>
+#include <mutex>
 #include <string>
 
 namespace raftarium::control {
@@ -41,7 +41,8 @@ public:
     base::Status whileStill(const std::function<base::Status(const ClusterSpec&)>& read);
 
 private:
-    std::unique_lock<Mutex> lockForChange();
+    std::unique_lock<std::mutex> awaitEarlierChanges();
+    std::unique_lock<std::mutex> lockForChange();
     base::Status awaitExit(const std::string& name);
     base::Status leave(const NodeEntry& node);
     base::Status rejoin(std::size_t index);
@@ -54,7 +55,7 @@ private:
     Processes& m_processes;
     const MemberChanges m_changes;
     const std::function<void()> m_changed;
-    Mutex m_mutex;  // serializes changes
+    std::mutex m_mutex;  // serializes changes
 };
 
 }  // namespace raftarium::control
