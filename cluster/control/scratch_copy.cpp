@@ -8,26 +8,15 @@
 #include "cluster/control/rewind/situation_file.h"
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/paths.h"
+#include "cluster/control/spec/temporary_marker.h"
 #include "cluster/control/supervisor/local_cluster.h"
 #include "cluster/control/temporary_cluster.h"
 
 #include <algorithm>
-#include <cerrno>
 #include <chrono>
-#include <fcntl.h>
 #include <filesystem>
-#include <sys/file.h>
 
 namespace raftarium::control {
-namespace {
-
-// Returns the locked marker, or nothing if the directory has none or its owner is alive.
-Fd lockScratchMarker(const std::string& directory, int flags) {
-    Fd file(::open((directory + "/scratch-copy").c_str(), O_RDWR | O_CLOEXEC | flags, 0600));
-    return file && ::flock(file.get(), LOCK_EX | LOCK_NB) == 0 ? std::move(file) : Fd();
-}
-
-}  // namespace
 
 base::Result<std::unique_ptr<ScratchCopy>> ScratchCopy::create(Cluster& original, const Options& options) {
     auto* const supervisor = dynamic_cast<LocalCluster*>(&original);
@@ -41,8 +30,10 @@ base::Result<std::unique_ptr<ScratchCopy>> ScratchCopy::create(Cluster& original
 }
 
 base::Status ScratchCopy::mark(const std::string& directory) {
-    m_marker = lockScratchMarker(directory, O_CREAT);
-    return m_marker ? base::Status() : ioError("cannot create a file in " + directory, errno);
+    auto marker = markTemporary(directory);
+    if (!marker) return marker.error();
+    m_marker = std::move(*marker);
+    return {};
 }
 
 base::Status ScratchCopy::copyRun(LocalCluster& original, const Options& options) {
@@ -96,7 +87,7 @@ ScratchCopy::~ScratchCopy() {
         killNodes(**running);
         (void)(*running)->apply(StopAll{});
     }
-    (void)destroyCluster(m_name);  // if this fails, deleteAbandoned() tries again
+    (void)destroyCluster(m_name);  // if this fails, deleteAbandonedClusters() tries again
 }
 
 base::Status ScratchCopy::start(Cluster& copy, LiveFeed& feed) {
@@ -109,16 +100,6 @@ base::Status ScratchCopy::start(Cluster& copy, LiveFeed& feed) {
     feed.awaitReports();
     applyAll(m_laterActions);
     return first;
-}
-
-void ScratchCopy::deleteAbandoned() {
-    std::error_code error;
-    std::vector<std::filesystem::path> directories;
-    for (std::filesystem::directory_iterator it(clustersDirectory(), error), end; !error && it != end;
-         it.increment(error))
-        directories.push_back(it->path());
-    for (const std::filesystem::path& directory : directories)
-        if (const Fd marker = lockScratchMarker(directory, 0)) (void)destroyCluster(directory.filename());
 }
 
 }  // namespace raftarium::control

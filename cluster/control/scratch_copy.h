@@ -7,9 +7,10 @@
 #pragma once
 
 #include "cluster/control/controller.h"
-#include "cluster/control/fd.h"
+#include "cluster/control/supervisor/cluster_lock.h"
 
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -39,17 +40,14 @@ public:
     // Injects the faults and starts the nodes of any other copy. `feed` must observe it.
     base::Status start(Cluster& copy, LiveFeed& feed);
 
-    // Deletes the copies of programs that crashed.
-    static void deleteAbandoned();
-
 private:
     ScratchCopy() = default;
     base::Status mark(const std::string& directory);
     base::Status copyRun(LocalCluster& original, const Options& options);
     base::Status copyDisks(LocalCluster& original, const Options& options);
 
-    std::string m_name;  // empty until the directory exists
-    Fd m_marker;         // a file in that directory, locked for as long as its owner lives
+    std::string m_name;                   // empty until the directory exists
+    std::optional<ClusterLock> m_marker;  // see spec/temporary_marker.h
     bool m_exact = false;
     std::vector<Action> m_startActions, m_laterActions;  // the later ones need nodes that have reported their logs
 };

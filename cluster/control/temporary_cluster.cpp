@@ -3,6 +3,8 @@
 
 #include "cluster/control/temporary_cluster.h"
 
+#include "cluster/control/spec/temporary_marker.h"
+
 #include <atomic>
 #include <unistd.h>
 
@@ -14,8 +16,10 @@ base::Result<std::unique_ptr<TemporaryCluster>> TemporaryCluster::create(CreateO
     static std::atomic<int> count{0};
     options.name += "-" + std::to_string(::getpid() % 100'000 * 100 + count++ % 100);
     options.scripted = !rewindable;
-    if (auto created = createCluster(options); !created) return created.error();
-    std::unique_ptr<TemporaryCluster> out(new TemporaryCluster(options.name));
+    deleteAbandonedClusters();
+    auto marker = createTemporaryCluster(options);
+    if (!marker) return marker.error();
+    std::unique_ptr<TemporaryCluster> out(new TemporaryCluster(options.name, std::move(*marker)));
     auto opened = openCluster(options.name, nodeProgram, rewindable);
     if (!opened) return opened.error();
     out->m_cluster = std::move(*opened);

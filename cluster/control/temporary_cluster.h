@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/control/controller.h"
+#include "cluster/control/supervisor/cluster_lock.h"
 
 #include <memory>
 #include <string>
@@ -30,9 +31,10 @@ public:
     void stop();
 
 private:
-    explicit TemporaryCluster(std::string name) : m_name(std::move(name)) {}
+    TemporaryCluster(std::string name, ClusterLock marker) : m_name(std::move(name)), m_marker(std::move(marker)) {}
 
     const std::string m_name;
+    const ClusterLock m_marker;  // see spec/temporary_marker.h
     std::shared_ptr<Cluster> m_cluster;
 };
 

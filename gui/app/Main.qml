@@ -36,6 +36,7 @@ T.ApplicationWindow {
     readonly property bool narrow: width - (sidebar.visible ? sidebar.fullWidth : 0) < 1240 * Theme.u
     readonly property real headerHeight: header.height + copyBanner.height + continueBanner.height
     readonly property bool low: height < 800 * Theme.u
+    readonly property Item consoleInput: page.inspector.consoleInput  // see MainWindow
     property alias picture: page.picture
     property alias tab: page.tab
     property alias tabBeside: page.tabBeside
@@ -319,7 +320,7 @@ T.ApplicationWindow {
 
         Command {
             name: "tryAgain"
-            title: qsTr("Try again")
+            title: window.session.hasLostCluster ? qsTr("Reopen") : qsTr("Try again")
             when: window.session.phase === Session.Failed
             onTriggered: window.opener.openAgain()
         }

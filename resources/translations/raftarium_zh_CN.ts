@@ -12343,6 +12343,10 @@
         <source>Grades</source>
         <translation>成绩</translation>
     </message>
+    <message>
+        <source>Reopen</source>
+        <translation>重新打开</translation>
+    </message>
 </context>
 <context>
     <name>MarkField</name>
@@ -20307,6 +20311,14 @@
         <source>Opening failed</source>
         <translation>打开失败</translation>
     </message>
+    <message>
+        <source>The cluster has stopped</source>
+        <translation>集群已停止</translation>
+    </message>
+    <message>
+        <source>The window or program that was running this cluster has stopped it, or has exited. Reopen the cluster to continue with its data.</source>
+        <translation>运行这个集群的窗口或程序已经退出，或者停止了集群。重新打开集群，即可继续使用它的数据。</translation>
+    </message>
 </context>
 <context>
     <name>StatusPill</name>
@@ -25166,10 +25178,6 @@
         <source>The change was applied.</source>
         <translation>更改已生效。</translation>
     </message>
-    <message>
-        <source>Click Run or Step to let this action finish.</source>
-        <translation>点击“继续”或“单步”，让这个操作完成。</translation>
-    </message>
 </context>
 <context>
     <name>raftarium::gui::AsOfDoubts</name>
@@ -25525,6 +25533,10 @@
     <message>
         <source>Repeating the saved run: %1%</source>
         <translation>正在重现保存的运行：%1%</translation>
+    </message>
+    <message>
+        <source>The cluster has stopped.</source>
+        <translation>集群已停止。</translation>
     </message>
 </context>
 <context>
@@ -27374,6 +27386,14 @@
     <message>
         <source>A request from the Console or another program is waiting for the paused cluster, and may time out.</source>
         <translation>控制台或其他程序的请求正在等待暂停中的集群，可能会超时。</translation>
+    </message>
+    <message>
+        <source>Click Run or Step to let this action finish.</source>
+        <translation>点击“继续”或“单步”，让这个操作完成。</translation>
+    </message>
+    <message>
+        <source>The cluster will stay paused.</source>
+        <translation>集群将保持暂停。</translation>
     </message>
 </context>
 <context>

@@ -179,6 +179,7 @@ private:
         QVERIFY(!session.actions()->cluster()->apply(control::Put{"k", "x"}).ok());
         const QSignalSpy notices(session.actions(), &Actions::toast);
         session.clients()->send(gui::StageClients::Write);
+        QTRY_COMPARE_WITH_TIMEOUT(notices.size(), 1, gui::kWithinMs);
         QVERIFY(notices.last().front().toString().contains("read-only"));
         QCOMPARE(revision(), before);
 

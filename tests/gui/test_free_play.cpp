@@ -171,8 +171,11 @@ private slots:
 
         // A fifth request does not replace the watcher.
         const QSignalSpy notices(user.session().actions(), &gui::Actions::toast);
+        QVERIFY(user.session().actions()->cluster()->apply(control::SlowDisk{"n1", 60'000}).ok());  // the writes wait
         for (int i = 0; i < 4; ++i) user.session().clients()->send(gui::StageClients::Write);
+        AWAIT(user.session().actions()->queue().isIdle());
         QVERIFY(notices.last().first().toString().startsWith("Nothing was sent"));
+        user.session().actions()->act(control::HealDisk{"n1"});
         AWAIT(user.session().view().clients.front().count == 3);
     }
 

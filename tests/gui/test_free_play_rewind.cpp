@@ -201,13 +201,11 @@ private slots:
         QVERIFY(user.click("clusterMenuButton"));
         AWAIT(user.control("Add learner") != nullptr);
         QVERIFY(user.control("Fork this cluster") == nullptr);
-        const observe::TimeNs beforeChangeNs = cluster.clock()->timerNow();
         QVERIFY(user.click("Add learner"));
         AWAIT(notices.join(' ').contains("Click Run or Step"));
-        AWAIT(cluster.clock()->timerNow() > beforeChangeNs);  // each action begins at an instant of its own
         while (appendOfWrite().end == observe::FlightEnd::flying) {
-            QVERIFY(apply(control::StepClock{}));
-            AWAIT(showsEverything(session));
+            session.time()->step(true);
+            AWAIT(!session.time()->isStepping() && showsEverything(session));
         }
         session.player()->seek(momentNs);
         session.selection()->select(append);
@@ -233,19 +231,18 @@ private slots:
         QCOMPARE(session.view().node(session.roster()->idOf(frozen))->process, observe::ProcessState::running);
         QCOMPARE(errors, QStringList());
 
-        // A double click goes back once, and acts once.
+        // A double click goes back once, and acts twice, as it does at the present.
         const std::size_t branches = session.rewind()->past().branches.size();
         int started = 0;
         connect(session.actions(), &gui::Actions::started, &listener, [&started] { ++started; });
         session.player()->seek(momentNs);
         session.actions()->addNode(true);
         session.actions()->addNode(true);
-        AWAIT(started > 0 && !session.rewind()->busy());
-        QCOMPARE(started, 1);
+        AWAIT(session.actions()->queue().isIdle());
+        QCOMPARE(started, 2);
         AWAIT(session.rewind()->past().branches.size() == branches + 1 && showsEverything(session));
 
         // After a rewind into that change, nobody is waiting for its result, but its failure is still shown.
-        // Another thread hands the change to the supervisor, so it may arrive only after the first steps.
         while (leadersLastIndex() == writeIndex) {
             QVERIFY(apply(control::StepClock{}));
             AWAIT(showsEverything(session));

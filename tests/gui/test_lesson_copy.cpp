@@ -3,6 +3,7 @@
 
 // These tests pause a lesson, and try it on a copy of its cluster.
 #include "cluster/control/spec/paths.h"
+#include "cluster/control/spec/temporary_marker.h"
 #include "cluster/lesson/expression.h"
 #include "tests/classroom/http_student.h"
 #include "tests/gui/lesson_fixture.h"
@@ -188,9 +189,9 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(m_content->session()->controllable(), kWithinMs);
         // A crash leaves the same files, which no process has locked.
         const std::string abandoned = control::clusterDirectory("abandoned");
-        QVERIFY(control::createCluster({.name = "abandoned", .nodes = 1}).ok());
-        QVERIFY(QFile::copy(directory + "/scratch-copy", QString::fromStdString(abandoned + "/scratch-copy")));
-        control::ScratchCopy::deleteAbandoned();
+        QVERIFY(control::createTemporaryCluster({.name = "abandoned", .nodes = 1}).ok());
+        QVERIFY(QFileInfo::exists(directory + "/temporary"));
+        control::deleteAbandonedClusters();
         QVERIFY(!QFileInfo::exists(QString::fromStdString(abandoned)) && QFileInfo::exists(directory));
 
         m_content->close();  // as when the app quits or opens something else

@@ -14,6 +14,7 @@
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/ports.h"
 #include "cluster/control/spec/spec_file.h"
+#include "cluster/control/spec/temporary_marker.h"
 #include "cluster/control/spec/tls_files.h"
 #include "cluster/control/supervisor/cluster_lock.h"
 #include "cluster/control/why_not_etcd.h"
@@ -173,7 +174,13 @@ std::optional<base::Error> whyNoGivenLogs(const CreateOptions& options) {
                           {RAFTARIUM_TEXT("GivenLogs", "A cluster with given logs needs all of Raft’s rules."), {}});
 }
 
-base::Result<ClusterSpec> createCluster(const CreateOptions& options) {
+namespace {
+
+std::string temporaryMarkerOf(const std::string& directory) { return directory + "/temporary"; }
+
+// `complete` may add files to the directory before it gets the cluster's name.
+base::Result<ClusterSpec> createClusterWith(const CreateOptions& options,
+                                            const std::function<base::Status(const std::string&)>& complete) {
     if (auto checked = checkOptions(options); !checked) return checked.error();
     const auto etcdProgram = checkEtcdOptions(options);
     if (!etcdProgram) return etcdProgram.error();
@@ -225,6 +232,7 @@ base::Result<ClusterSpec> createCluster(const CreateOptions& options) {
     auto written = ensureCertificates(spec);
     if (written) written = writeSpec(spec);
     if (written && !spec.logs.empty()) written = writeGivenDisks({}, spec);
+    if (written && complete) written = complete(spec.directory);
     if (written && ::rename(spec.directory.c_str(), directory.c_str()) != 0) {
         written = ioError("cannot rename " + spec.directory + " to " + directory, errno);
     }
@@ -234,6 +242,33 @@ base::Result<ClusterSpec> createCluster(const CreateOptions& options) {
     }
     spec.directory = directory;
     return spec;
+}
+
+}  // namespace
+
+base::Result<ClusterSpec> createCluster(const CreateOptions& options) { return createClusterWith(options, {}); }
+
+base::Result<ClusterLock> markTemporary(const std::string& clusterDirectory) {
+    if (auto made = makeDirectory(temporaryMarkerOf(clusterDirectory)); !made) return made.error();
+    return ClusterLock::acquire(temporaryMarkerOf(clusterDirectory));
+}
+
+base::Result<ClusterLock> createTemporaryCluster(const CreateOptions& options) {
+    std::optional<ClusterLock> marker;
+    const auto created = createClusterWith(options, [&marker](const std::string& directory) -> base::Status {
+        auto lock = markTemporary(directory);
+        if (!lock) return lock.error();
+        marker = std::move(*lock);
+        return {};
+    });
+    if (!created) return created.error();
+    return std::move(*marker);
+}
+
+void deleteAbandonedClusters() {
+    for (const std::string& name : clusterNames())
+        if (const auto marker = ClusterLock::acquire(temporaryMarkerOf(clusterDirectory(name))))
+            (void)destroyCluster(name);
 }
 
 base::Result<std::vector<ClusterStatus>> listClusters() {

@@ -136,7 +136,8 @@ Item {
                 root.panes.clear()
             if (root.inTask && root.lessonTab === "console")
                 root.inspector.focusConsole()
-            if (taskDone)  // a text field would take the arrow keys
+            // Any other text field would take the arrow keys.
+            if (taskDone && !root.inspector.consoleInput?.activeFocus)
                 root.pictures.forceActiveFocus()
         }
     }

@@ -13,6 +13,7 @@
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
+#include "cluster/control/spec/temporary_marker.h"
 #include "cluster/control/start_cluster.h"
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/store_findings.h"
@@ -169,6 +170,7 @@ void ClusterLink::close() {
     if (m_request.remote && m_cluster) control::Logins::set(m_cluster->status().spec.name, {});  // forgets the password
     m_request.remote.reset();
     m_cluster.reset();
+    m_temporaryMarker.reset();
     if (!visiting) return;
     if (const base::Status left = control::leave(m_request.name); !left)
         std::fprintf(stderr, "raftarium: %s\n", qPrintable(gui::say(left.error())));
@@ -222,14 +224,20 @@ base::Result<std::shared_ptr<control::Cluster>> ClusterLink::start(const OpenReq
     if (!known && request.mustExist)
         return base::sayError(base::Errc::notFound,
                               {RAFTARIUM_TEXT("Opening", "The cluster {0} no longer exists."), {request.name}});
-    if (!known) {
+    if (!known || request.temporary) {
         say(request.name,
             tr("Creating data directories and reserving ports for a %1-node cluster").arg(request.create.nodes));
         control::CreateOptions create = request.create;
         create.name = request.name;
-        const auto made = request.snapshot.empty() ? control::createCluster(create)
-                                                   : control::createClusterFromSnapshot(create, request.snapshot);
-        if (!made.ok()) return made.error();
+        if (request.temporary) {
+            auto marker = control::createTemporaryCluster(create);
+            if (!marker) return marker.error();
+            m_temporaryMarker = std::move(*marker);
+        } else {
+            const auto made = request.snapshot.empty() ? control::createCluster(create)
+                                                       : control::createClusterFromSnapshot(create, request.snapshot);
+            if (!made.ok()) return made.error();
+        }
     }
     if (request.wipes)
         if (const base::Status wiped = wipeCluster(request.name); !wiped) return wiped.error();
@@ -281,9 +289,13 @@ control::LiveFeed::Observer ClusterLink::feedObserver() {
             session->setEndpoints(std::move(endpoints));
         });
     };
-    observer.onEnded = [session = m_session] {
-        onGuiThread(session, [session] {
-            session->actions()->say(tr("The cluster was stopped externally. Start a node to resume."), {}, true);
+    observer.onEnded = [this, closed = m_closed] {
+        onGuiThread(this, [this, closed] {
+            if (closed != m_closed) return;
+            m_session->actions()->say(m_isSupervisor ? tr("The cluster was stopped externally. Start a node to resume.")
+                                                     : tr("The cluster has stopped."),
+                                      {}, true);
+            if (!m_isSupervisor) emit supervisorExited();
         });
     };
     observer.onRewind = [this, closed = m_closed](bool finished) {
@@ -348,6 +360,7 @@ void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control:
     if (request.remote)
         control::Logins::set(status.spec.name,
                              {request.remote->credentials.user, request.remote->credentials.password});
+    m_isSupervisor = status.ownedHere;
     m_visiting = !request.remote && status.spec.joined && status.ownedHere;
     auto recording = record(request);
     if (!recording.ok()) return give(recording.error());

@@ -9,6 +9,7 @@
 #include "cluster/control/controller.h"
 #include "cluster/control/feed/live_feed.h"
 #include "cluster/control/feed/store_monitor.h"
+#include "cluster/control/supervisor/cluster_lock.h"
 #include "gui/session/models/session.h"
 
 #include <QObject>
@@ -35,6 +36,7 @@ struct OpenRequest {
     bool rewindable = false;        // if the cluster can be, and has the classroom pace
     bool offersRewind = true;       // false if a script acts on the cluster, which the user must not rewind
     bool mustExist = false;         // none is made
+    bool temporary = false;         // a new cluster is created, and marked (see control/spec/temporary_marker.h)
     std::string snapshot;           // a file with whose keys a new cluster begins
     // If set, the cluster is a running one to connect to as a client, and `name` is only its title.
     std::optional<control::ConnectRequest> remote;
@@ -64,6 +66,7 @@ public:
 signals:
     void opened();
     void failed(const QString& text);
+    void supervisorExited();  // of a cluster that another program was running
 
 private:
     void run(const OpenRequest& request, const std::shared_ptr<control::Cluster>& connected);
@@ -91,6 +94,8 @@ private:
     std::uint64_t m_closed = 0;
     std::atomic<bool> m_userActed = false;  // the sample writes stop then, or they would mix with the user's own
     std::atomic<bool> m_visiting = false;
+    std::atomic<bool> m_isSupervisor = false;
+    std::optional<control::ClusterLock> m_temporaryMarker;  // made on m_thread
     int m_recordings = 1;  // time goes back in a rewind, so each one starts another file
     std::shared_ptr<control::Cluster> m_cluster;
     std::shared_ptr<control::Recording> m_recording;  // made on m_thread before the cluster is shown; may be null

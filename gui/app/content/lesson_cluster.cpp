@@ -3,17 +3,19 @@
 
 #include "gui/app/content/lesson_cluster.h"
 
+#include "cluster/control/spec/paths.h"
+#include "cluster/control/spec/temporary_marker.h"
 #include "cluster/control/temporary_cluster.h"
-#include "gui/session/models/text/say.h"
 
 #include <utility>
 
 namespace raftarium::gui {
 namespace {
 
-// Also deletes the cluster of the same name that an earlier run left behind if the app was killed.
+// Another window may have the same lesson open, so the name may get a number.
 OpenRequest requestForNewCluster(control::CreateOptions cluster, bool rewindable = false) {
-    (void)control::destroyCluster(cluster.name);
+    control::deleteAbandonedClusters();
+    cluster.name = control::unusedClusterName(cluster.name);
     OpenRequest request;
     request.name = cluster.name;
     request.create = std::move(cluster);
@@ -21,13 +23,20 @@ OpenRequest requestForNewCluster(control::CreateOptions cluster, bool rewindable
     request.rewindable = rewindable;
     request.offersRewind = false;
     request.firstWrites = false;
+    request.temporary = true;
     return request;
+}
+
+void killNodesOf(Session* session) {
+    if (session != nullptr && session->actions()->cluster() != nullptr)
+        control::killNodes(*session->actions()->cluster());
 }
 
 }  // namespace
 
 LessonCluster::LessonCluster(LessonPlayer& lessons, WindowContent& content)
     : m_lessons(lessons), m_content(content), m_visit(content.visit()) {
+    control::deleteAbandonedClusters();
     content.setLessons(lessons);
     connect(&m_lessons, &LessonPlayer::clusterRequested, this, [this](control::CreateOptions cluster) {
         const lesson::Lesson& lesson = m_lessons.run()->lesson();
@@ -39,10 +48,10 @@ LessonCluster::LessonCluster(LessonPlayer& lessons, WindowContent& content)
     connect(&content, &WindowContent::visitEnded, this, &LessonCluster::endVisit);
     connect(&m_lessons, &LessonPlayer::left, &content, &WindowContent::leave);
     connect(&m_visit.second, &SecondCluster::opened, this, [this] {
-        if (!m_besideName.empty()) m_lessons.start(m_visit.second.session());
+        if (m_hasBeside) m_lessons.start(m_visit.second.session());
     });
     connect(&m_visit.second, &SecondCluster::failed, this, [this](const QString& message) {
-        if (m_besideName.empty()) return;
+        if (!m_hasBeside) return;
         removeBeside();
         m_visit.session.fail(message);
     });
@@ -57,32 +66,28 @@ void LessonCluster::start() {
 }
 
 void LessonCluster::openBeside(control::CreateOptions cluster) {
-    m_besideName = cluster.name;
+    m_hasBeside = true;
     m_visit.second.openRequest(requestForNewCluster(std::move(cluster)));
 }
 
 void LessonCluster::removeBeside() {
-    if (m_besideName.empty()) return;
-    const std::string name = std::exchange(m_besideName, {});
-    if (const auto cluster = control::joinCluster(name)) control::killNodes(**cluster);
+    if (!std::exchange(m_hasBeside, false)) return;
+    killNodesOf(m_visit.second.session());
     m_visit.second.close();
-    (void)control::destroyCluster(name);  // it does not exist if etcd was not found
+    control::deleteAbandonedClusters();
 }
 
 void LessonCluster::endVisit() {
     if (!m_content.inLesson()) m_lessons.drop();
-    if (m_name.empty()) return;
+    if (!std::exchange(m_hasCluster, false)) return;
     removeBeside();
-    const std::string name = std::exchange(m_name, {});
-    if (const auto cluster = control::joinCluster(name)) control::killNodes(**cluster);
-    const bool wasOpen = m_visit.session.controllable();
-    m_visit.close();  // the session holds the cluster too
-    if (const base::Status gone = control::destroyCluster(name); !gone && wasOpen)
-        m_content.session()->actions()->say(say(gone.error()), {}, true);
+    killNodesOf(&m_visit.session);
+    m_visit.close();  // this releases the cluster and its marker
+    control::deleteAbandonedClusters();
 }
 
 void LessonCluster::open(control::CreateOptions cluster, bool rewindable) {
-    m_name = cluster.name;
+    m_hasCluster = true;
     m_visit.link.open(m_content.withRecording(requestForNewCluster(std::move(cluster), rewindable)));
 }
 

@@ -9,8 +9,6 @@
 
 #include <QObject>
 
-#include <string>
-
 namespace raftarium::gui {
 
 class LessonCluster : public QObject {
@@ -30,8 +28,8 @@ private:
     LessonPlayer& m_lessons;
     WindowContent& m_content;
     SessionSlot& m_visit;
-    std::string m_besideName;  // of the etcd cluster in a side-by-side lesson; empty if there is none
-    std::string m_name;        // empty if no cluster is open
+    bool m_hasCluster = false;
+    bool m_hasBeside = false;  // the etcd cluster of a side-by-side lesson
 };
 
 }  // namespace raftarium::gui

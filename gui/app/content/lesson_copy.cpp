@@ -18,11 +18,16 @@ LessonCopy::LessonCopy(LessonPlayer& lessons, WindowContent& content)
       m_content(content),
       m_session(content.copy().session),
       m_link(content.copy().link) {
-    control::ScratchCopy::deleteAbandoned();
     m_session.time()->allowAutoSpeed();
     // The lesson may have frozen the timers for a discussion, and a rewind can go back into that time.
     const auto releaseTimers = [this] {
-        if (m_exact) (void)m_link.cluster()->apply(control::holdTimers(false));
+        if (!m_exact) return;
+        const auto release = [cluster = m_link.cluster()] {
+            (void)cluster->apply(control::holdTimers(false));
+            return CommandQueue::Command();
+        };
+        CommandQueue& queue = m_session.actions()->queue();
+        queue.addFirst([&queue, release] { queue.start(CommandQueue::JobKind::change, release); });
     };
     connect(&m_link, &ClusterLink::opened, this, releaseTimers);
     connect(m_session.rewind(), &RewindControl::aboutToAct, this, releaseTimers);

@@ -56,7 +56,7 @@ void SessionSlot::poll() {
     for (Session* const one : {&session, second.session()}) {
         if (one == nullptr) continue;
         one->advance(0);
-        if (!one->controllable() || one->rewind()->busy() || one->rewind()->runsSoon()) continue;
+        if (!one->controllable() || one->rewind()->busy()) continue;
         if (!m_toPause.contains(one)) continue;
         if (!one->actions()->busy()) m_toPause.removeOne(one);  // Fork and Power off run the clock when they finish
         if (one->time()->clusterPaused() || !one->actions()->cluster()->status().ownedHere) continue;

@@ -14,7 +14,16 @@ WindowContent::WindowContent(Session& freeSession, const Session::Clock& clock, 
       m_copySession(clock, freeSession.settings()),
       m_freePlay(freeSession, clock, historyFolder),
       m_visit(m_visitSession, clock, historyFolder),
-      m_copy(m_copySession, clock, historyFolder) {}
+      m_copy(m_copySession, clock, historyFolder) {
+    connect(&m_freePlay.link, &ClusterLink::supervisorExited, this, [this] {
+        m_freePlay.second.close();
+        m_freePlay.link.close();
+        m_freePlay.session.loseCluster();
+        // The other program may have deleted the cluster, and an empty one must not pass for it.
+        if (auto* const request = m_freePlay.target ? std::get_if<OpenRequest>(&*m_freePlay.target) : nullptr)
+            request->mustExist = true;
+    });
+}
 
 void WindowContent::enter(Mode next, std::optional<OpenTarget> target) {
     RAFTARIUM_CHECK(next != LessonCopy);

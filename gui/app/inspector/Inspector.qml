@@ -32,6 +32,7 @@ Item {
                                    qsTr("Storage"), qsTr("Members"), qsTr("Security"), qsTr("Console"), qsTr("Rules")]
     readonly property real foot: selected.height + Theme.gap * 1.5
     readonly property bool stepping: first.stepping || second.stepping  // through the tabs, by arrow keys
+    readonly property Item consoleInput: consolePage.typedInto?.inputField ?? null  // null unless it is shown
     property bool atRight: false  // the pointer is over the second one, or was there last
 
     function open(name: string) {

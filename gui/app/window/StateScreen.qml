@@ -38,8 +38,9 @@ Rectangle {
         TextLabel {
             width: parent.width
             horizontalAlignment: Text.AlignHCenter
-            text: root.failed ? (root.session.clusterName.length > 0 ? qsTr("The cluster could not be opened")
-                                                                     : qsTr("Opening failed"))
+            text: root.session.hasLostCluster ? qsTr("The cluster has stopped")
+                  : root.failed ? (root.session.clusterName.length > 0 ? qsTr("The cluster could not be opened")
+                                                                       : qsTr("Opening failed"))
                   : root.session.phase === Session.Opening
                   ? qsTr("Opening %1").arg(root.session.clusterName) : qsTr("No cluster is open")
             font.pixelSize: Theme.captionSize
@@ -49,7 +50,8 @@ Rectangle {
         TextLabel {
             width: parent.width
             horizontalAlignment: Text.AlignHCenter
-            text: root.session.phaseText
+            text: !root.session.hasLostCluster ? root.session.phaseText
+                  : qsTr("The window or program that was running this cluster has stopped it, or has exited. Reopen the cluster to continue with its data.")
             Accessible.onNameChanged: ScreenReader.announce(this, Accessible.name)
             quiet: true
             wrapMode: Text.WordWrap

@@ -62,6 +62,16 @@ void leaveTextField(const QQuickWindow& window, QPointF pressed) {
     if (!area->contains(area->mapFromScene(pressed))) item->setFocus(false, Qt::MouseFocusReason);
 }
 
+// A command that is typed beside the Console would otherwise run one-letter shortcuts, such as K for Kill.
+void focusConsoleForLetter(const QQuickWindow& window, const QKeyEvent& pressed) {
+    if (pressed.key() < Qt::Key_A || pressed.key() > Qt::Key_Z || pressed.modifiers() != Qt::NoModifier) return;
+    auto* const input = window.property("consoleInput").value<QQuickItem*>();
+    if (input == nullptr || typesText()) return;
+    for (const QQuickItem* item = window.activeFocusItem(); item != nullptr; item = item->parentItem())
+        if (item->inherits("QQuickPopupItem")) return;
+    input->forceActiveFocus(Qt::ShortcutFocusReason);
+}
+
 // Qt aborts if it creates a context on an X server with GLX while no driver can be loaded.
 bool lacksGlxDriver() {
     const auto* x11 = qGuiApp->nativeInterface<QNativeInterface::QX11Application>();
@@ -155,6 +165,8 @@ bool MainWindow::eventFilter(QObject* object, QEvent* event) {
     if (deliverDoubleTap(*object, *event)) return true;
     if (event->type() == QEvent::MouseButtonPress && m_window && object == m_window)
         leaveTextField(*m_window, static_cast<QMouseEvent*>(event)->position());
+    if (event->type() == QEvent::ShortcutOverride && m_window && object == m_window)  // it precedes each key press
+        focusConsoleForLetter(*m_window, *static_cast<QKeyEvent*>(event));
     return QObject::eventFilter(object, event);
 }
 

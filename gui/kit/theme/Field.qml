@@ -7,7 +7,7 @@ import Raftarium.Theme
 T.TextField {
     id: control
 
-    property bool passesRightArrow: false  // to the window's commands
+    property bool passesClickerKeys: false  // to the window's commands
 
     implicitWidth: 120 * Theme.u
     implicitHeight: Theme.controlHeight

@@ -18,6 +18,7 @@ Item {
     required property Session session
     property bool offersExamples: true  // a lesson says what to type
     readonly property bool recorded: session.phase === Session.Replay
+    readonly property Item inputField: input
 
     function focusInput() { input.forceActiveFocus() }
     function enter(line: string) {
@@ -232,7 +233,7 @@ Item {
             objectName: "consoleInput"
             anchors { left: parent.left; right: cancel.visible ? cancel.left : parent.right; rightMargin: cancel.visible ? Theme.gap : 0 }
             readOnly: !shell.available || root.recorded  // it still takes the focus, so typing runs no shortcuts
-            passesRightArrow: text.length === 0 && preeditText.length === 0
+            passesClickerKeys: text.length === 0 && preeditText.length === 0
             opacity: readOnly ? 0.45 : 1
             placeholderText: shell.running ? qsTr("Input (Ctrl+D ends it)")
                                            : qsTr("etcdctl or raftariumctl command")

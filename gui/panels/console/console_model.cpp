@@ -12,6 +12,7 @@
 
 #include <QCoreApplication>
 #include <QFileInfo>
+#include <QPointer>
 #include <QRegularExpression>
 #include <QStandardPaths>
 #include <QTimer>
@@ -60,6 +61,7 @@ QProcessEnvironment environmentFor(Session& session, bool isEtcdctl, bool oneEnd
     const bool saved = isSavedCluster(session) && !oneEndpoint;
     environment.remove(QStringLiteral("RAFTARIUM_CLUSTER"));
     if (saved) environment.insert(QStringLiteral("RAFTARIUM_CLUSTER"), session.clusterName());
+    if (!isEtcdctl) environment.insert(QLatin1String(client::kReceiptVariable), QStringLiteral("1"));
     if (session.api()->readOnly()) environment.insert(QLatin1String(client::kReadOnlyVariable), QStringLiteral("1"));
     if (isEtcdctl || !saved) {
         client::Servers servers = serversOf(session);
@@ -88,6 +90,7 @@ void translateAdvice(QString& text) {
 }  // namespace
 
 ConsoleModel::~ConsoleModel() {
+    m_receipt.confirm();
     for (QProcess* reader : findChildren<QProcess*>()) {  // of the tree
         reader->disconnect(this);
         reader->kill();
@@ -179,7 +182,10 @@ void ConsoleModel::enter(const QString& line) {
         m_process->waitForFinished(kPatienceMs);
     }
     if (m_process) {
-        m_process->write(line.toUtf8() + '\n');
+        if (m_earlyInput)
+            *m_earlyInput += line.toUtf8() + '\n';
+        else
+            m_process->write(line.toUtf8() + '\n');
         m_blankLines += line.trimmed().isEmpty() ? 1 : 0;
         show(m_text.add(ConsoleBlock::Input, line + QLatin1Char('\n')));
         return;
@@ -300,7 +306,24 @@ void ConsoleModel::start(const QStringList& words) {
     if (!isSavedCluster(*m_session) && words.contains(QLatin1String("cluster")) && !namesCluster && etcdctl.isEmpty())
         arguments.prepend(QLatin1String("--endpoints=") + m_session->api()->endpoints().join(u','));
     m_process->setWorkingDirectory(Platform::sharedFolder());  // on a desktop, that of the app
-    m_process->start(etcdctl.isEmpty() ? program() : etcdctl, arguments);
+    m_process->setProgram(etcdctl.isEmpty() ? program() : etcdctl);
+    m_process->setArguments(arguments);
+    m_earlyInput.emplace();
+    m_endsInputEarly = false;
+    m_session->actions()->queue().add(
+        [self = QPointer(this), process = QPointer(m_process.get()), isOurs = etcdctl.isEmpty()] {
+            if (self && process && process == self->m_process.get()) self->launch(isOurs);
+        });
+}
+
+// The command has taken effect once it sends a receipt, prints a result or exits.
+void ConsoleModel::launch(bool sendsReceipt) {
+    if (sendsReceipt && m_session) m_receipt = m_session->actions()->queue().holdUntilReceipt();
+    const QByteArray input = std::exchange(m_earlyInput, std::nullopt).value_or(QByteArray());
+    m_process->start();
+    if (!m_process) return;  // it could not be started
+    m_process->write(input);
+    if (m_endsInputEarly) m_process->closeWriteChannel();
 }
 
 void ConsoleModel::read(bool errors) {
@@ -308,6 +331,8 @@ void ConsoleModel::read(bool errors) {
     ConsoleText::Change all{m_rows, 0};
     while (m_process->bytesAvailable() > 0) {
         QString text = m_decoders[errors ? 1 : 0](m_process->read(kReadAtOnce));
+        if (!errors || text.contains(QLatin1Char(client::kReceiptByte))) m_receipt.confirm();
+        if (errors && text.remove(QLatin1Char(client::kReceiptByte)).isEmpty()) continue;
         const bool isHint = errors && text == QLatin1String(clock::kPausedWarning);
         if (isHint)
             text = tr("The cluster is paused, so a request that needs a quorum waits until you click Step or Run.") +
@@ -324,6 +349,8 @@ void ConsoleModel::read(bool errors) {
 }
 
 void ConsoleModel::finish(bool failed, const QString& note) {
+    m_receipt.confirm();
+    m_earlyInput.reset();
     if (m_process) m_process.release()->deleteLater();  // it may be what calls
     if (!note.isEmpty()) show(m_text.add(failed ? ConsoleBlock::Error : ConsoleBlock::Input, note + QLatin1Char('\n')));
     show(m_text.end(failed, durationText(m_clock.nsecsElapsed())));
@@ -331,11 +358,13 @@ void ConsoleModel::finish(bool failed, const QString& note) {
 }
 
 void ConsoleModel::endInput() {
-    if (m_process) m_process->closeWriteChannel();
+    m_endsInputEarly = true;
+    if (m_process && !m_earlyInput) m_process->closeWriteChannel();
 }
 
 void ConsoleModel::cancel() {
     if (!m_process || m_cancelled) return;
+    if (m_earlyInput) return finish(false, tr("Canceled."));
     m_cancelled = true;
     m_process->terminate();
     QTimer::singleShot(kPatienceMs, m_process.get(), [process = m_process.get()] { process->kill(); });

@@ -7,6 +7,7 @@
 // GUI thread, and never waits.
 #pragma once
 
+#include "cluster/client/receipt.h"
 #include "gui/panels/console/command_tree.h"
 #include "gui/panels/console/console_text.h"
 #include "gui/session/models/followed_session.h"
@@ -20,6 +21,7 @@
 #include <QtQml/qqmlregistration.h>
 
 #include <memory>
+#include <optional>
 
 namespace raftarium::gui {
 
@@ -87,6 +89,7 @@ private:
     static QString program();
     void readTree();
     void start(const QStringList& words);
+    void launch(bool sendsReceipt);
     void read(bool errors);
     void finish(bool failed, const QString& note);
     void show(const ConsoleText::Change& change);
@@ -95,7 +98,10 @@ private:
     ConsoleText m_text;
     int m_rows = 0;  // of its blocks, those that the view was told of
     CommandTree m_tree;
-    std::unique_ptr<QProcess> m_process;
+    std::unique_ptr<QProcess> m_process;     // it starts when the cluster's queue reaches it
+    std::optional<QByteArray> m_earlyInput;  // typed until then
+    bool m_endsInputEarly = false;
+    client::Receipt m_receipt;
     QStringDecoder m_decoders[2]{QStringDecoder(QStringDecoder::Utf8), QStringDecoder(QStringDecoder::Utf8)};
     QElapsedTimer m_clock;
     bool m_cancelled = false;

@@ -48,7 +48,7 @@ Session::Session(Clock clock, Settings* settings, QObject* parent)
       m_invariants(m_player, m_roster, m_selection),
       m_actions(m_player, m_roster, m_api),
       m_faults(m_actions, m_roster),
-      m_load(m_api) {
+      m_load(m_api, m_actions.queue()) {
     m_links.setParent(this);
     // A refusal that is certain must not cost a rewind, which would leave a branch.
     m_actions.setObjection(this, [this](const control::Action* action) {
@@ -87,11 +87,18 @@ Session::Session(Clock clock, Settings* settings, QObject* parent)
     });
 }
 
-Session::~Session() = default;
+Session::~Session() { endCommands(); }
+
+void Session::endCommands() {
+    m_rewind.work()->cancel();
+    m_clients.cancelAll();
+    m_actions.queue().clear();
+}
 
 void Session::post(std::vector<observe::Event> events) { m_queue.push(std::move(events)); }
 
 void Session::reset() {
+    endCommands();
     m_rewind.setCluster(nullptr);
     m_branches.setCluster(nullptr);
     m_time.setCluster(nullptr);
@@ -143,6 +150,7 @@ void Session::clearHistory() {
 
 void Session::enter(Phase phase, const QString& clusterName, const QString& text) {
     m_phase = phase;
+    m_hasLostCluster = false;
     m_clusterName = clusterName;
     m_phaseText = text;
 }
@@ -310,6 +318,15 @@ void Session::close() {
 void Session::fail(const QString& text) {
     enter(Failed, m_clusterName, text);
     emit phaseChanged();
+}
+
+void Session::loseCluster() {
+    reset();
+    enter(Failed, m_clusterName, {});
+    m_hasLostCluster = true;
+    emit phaseChanged();
+    emit frameAdvanced();
+    emit closed();
 }
 
 void Session::take(std::vector<observe::Event> events) {

@@ -53,6 +53,7 @@ class Session : public QObject {
     QML_UNCREATABLE("made by the application")
     Q_PROPERTY(Phase phase READ phase NOTIFY phaseChanged)
     Q_PROPERTY(QString phaseText READ phaseText NOTIFY phaseChanged)
+    Q_PROPERTY(bool hasLostCluster READ hasLostCluster NOTIFY phaseChanged)
     Q_PROPERTY(QString clusterName READ clusterName NOTIFY phaseChanged)
     Q_PROPERTY(bool controllable READ controllable NOTIFY phaseChanged)
     Q_PROPERTY(qreal readShare READ readShare NOTIFY readOn)  // of the recording, taken in until now: 0..1
@@ -111,6 +112,8 @@ public:
     void beginAt(observe::TimeNs timeNs);
     void close();  // returns to the Empty phase
     Q_INVOKABLE void fail(const QString& text);
+    void loseCluster();  // enters the Failed phase, because the program that ran the cluster has exited
+    bool hasLostCluster() const { return m_phase == Failed && m_hasLostCluster; }
     // The members the running cluster has now, after startLive(): some joined, some are gone.
     void setEndpoints(std::vector<Roster::Endpoint> endpoints);
     // Takes in what came, moves the playhead, refreshes the parts. FramePulse calls it, when frameWaitMs() says.
@@ -195,6 +198,7 @@ signals:
     void awakened();  // frameWaitMs() may be shorter than it was
 
 private:
+    void endCommands();
     void reset();
     void clearHistory();
     void enter(Phase phase, const QString& clusterName, const QString& text);
@@ -226,6 +230,7 @@ private:
     bool m_beginFixed = false;    // see beginAt()
     std::uint32_t m_rewinds = 0;  // of the clock; if it has another number, the history is about to be replaced
     Phase m_phase = Empty;
+    bool m_hasLostCluster = false;
     QString m_phaseText, m_clusterName;
     std::shared_ptr<control::Cluster> m_cluster;
     std::unique_ptr<RecordingSource> m_recording;  // while it is read
@@ -247,7 +252,7 @@ private:
     StageClients m_clients{m_actions, m_roster, m_api, m_history.get()};
     FaultSettings m_faults;
     LoadControl m_load;
-    ChaosControl m_chaos;
+    ChaosControl m_chaos{m_actions.queue()};
     TimeControl m_time{m_player, m_actions};  // late, because the others may wait for a paused cluster when they end
     RewindControl m_rewind{m_player, m_actions, m_time};  // later, because the clock waits for a rewind
     BranchControl m_branches{m_rewind, m_actions};

@@ -117,7 +117,7 @@ std::optional<control::CreateOptions> LessonPlayer::besideCluster() const {
 void LessonPlayer::start(Session* beside) {
     if (!m_runner || m_runner->connected()) return;
     m_playback.beside = beside;
-    if (const base::Status connected = m_runner->connectToCluster(m_session); !connected) {
+    if (const base::Status connected = m_runner->connectToCluster(m_session, beside); !connected) {
         m_session.fail(say(connected.error()));
         return;
     }

@@ -4,7 +4,6 @@
 #include "gui/teaching/lessons/lesson_runner.h"
 
 #include "cluster/control/spec/pace.h"
-#include "cluster/lesson/etcd_support.h"
 #include "gui/session/models/session.h"
 
 #include <QMetaObject>
@@ -59,14 +58,15 @@ control::CreateOptions LessonRunner::clusterOptions() const {
     return options;
 }
 
-base::Status LessonRunner::connectToCluster(Session& session) {
-    auto cluster = control::joinCluster(m_run.lesson().cluster.name);
+base::Status LessonRunner::connectToCluster(Session& session, const Session* beside) {
+    auto cluster = control::joinCluster(session.clusterName().toStdString());
     if (!cluster) return cluster.error();
-    if (m_run.lesson().besideEtcd) {
-        auto beside = control::joinCluster(lesson::etcdClusterBeside(m_run.lesson().cluster).name);
-        if (!beside) return beside.error();
-        m_besidePerformer = std::make_shared<lesson::CommandExecutor>(std::move(*beside));
+    if (beside != nullptr) {
+        auto second = control::joinCluster(beside->clusterName().toStdString());
+        if (!second) return second.error();
+        m_besidePerformer = std::make_shared<lesson::CommandExecutor>(std::move(*second));
     }
+    m_queue = &session.actions()->queue();
     m_performer = std::make_shared<lesson::CommandExecutor>(std::move(*cluster), lesson::CommandExecutor::kRetryForMs,
                                                             session.actions()->sharedCluster());
     connect(&session, &Session::eventsArriving, this,
@@ -164,12 +164,21 @@ void LessonRunner::setPace(control::PacePreset pace) {
     perform(std::move(command), [this](const lesson::CommandResult&) { m_startup = Startup::done; });
 }
 
-void LessonRunner::perform(lesson::Command command, std::function<void(const lesson::CommandResult&)> onFinished) {
+void LessonRunner::perform(lesson::Command command, OnFinished onFinished) {
     ++m_commandsRunning;
+    m_queue->add([runner = QPointer(this), command = std::move(command), onFinished = std::move(onFinished)] {
+        if (runner) runner->execute(command, onFinished);
+    });
+}
+
+void LessonRunner::execute(lesson::Command command, OnFinished onFinished) {
     // The result is delivered through the pool object, which lives on this thread and outlasts the runner.
     m_worker.start([pool = &m_worker, runner = QPointer(this), performer = m_performer, beside = m_besidePerformer,
-                    command = std::move(command), onFinished = std::move(onFinished)]() mutable {
+                    command = std::move(command), onFinished = std::move(onFinished),
+                    receipt = m_queue->holdUntilReceipt()]() mutable {
+        const client::Receipt::Scope scope(receipt);
         const lesson::CommandResult outcome = lesson::executeOnBoth(command, *performer, beside.get());
+        receipt.confirm();
         performer.reset();
         beside.reset();
         const auto deliver = [runner, onFinished, outcome] {

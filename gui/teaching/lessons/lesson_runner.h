@@ -17,6 +17,7 @@
 
 namespace raftarium::gui {
 
+class CommandQueue;
 class Session;
 
 class LessonRunner : public QObject {
@@ -30,7 +31,7 @@ public:
     ~LessonRunner() override;
 
     control::CreateOptions clusterOptions() const;
-    base::Status connectToCluster(Session& session);
+    base::Status connectToCluster(Session& session, const Session* beside);  // `beside` may be null
     bool connected() const { return m_performer != nullptr; }
 
     // Shows the current state to the run (see Run::update), and starts the next command if one is due.
@@ -56,15 +57,19 @@ private:
     // The first election runs at the classroom pace, whose staggered timeouts make the same node win in every run.
     enum class Startup : std::uint8_t { electing, busy, done };
 
+    using OnFinished = std::function<void(const lesson::CommandResult&)>;
+
     bool showsText() const;
     void awaitFirstLeader(const observe::ClusterState& state, observe::TimeNs nowNs);
     void setPace(control::PacePreset pace);
-    void perform(lesson::Command command, std::function<void(const lesson::CommandResult&)> onFinished);
+    void perform(lesson::Command command, OnFinished onFinished);
+    void execute(lesson::Command command, OnFinished onFinished);
 
     lesson::Run m_run;
     std::size_t m_resumeStep = 0;
     const std::vector<lesson::Answer> m_savedAnswers;
     QThreadPool& m_worker;
+    CommandQueue* m_queue = nullptr;  // of the session
     std::shared_ptr<lesson::CommandExecutor> m_performer;
     std::shared_ptr<lesson::CommandExecutor> m_besidePerformer;  // null unless etcd runs beside the cluster
     Startup m_startup = Startup::done;

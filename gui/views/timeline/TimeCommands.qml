@@ -14,6 +14,9 @@ CommandGroup {
     property bool tapeShown: true
     readonly property Player player: session.player
     readonly property TimeControl time: session.time
+    readonly property bool rewinding: session.rewind.progressText.length > 0  // a Step then follows the rewind
+    readonly property bool stepsCluster: time.controlsCluster || rewinding
+    readonly property bool repeatsSteps: !time.stepping && !rewinding  // a held key must not pile up Steps
     signal backRequested()
     signal forwardRequested()
     signal replayRequested()
@@ -29,8 +32,8 @@ CommandGroup {
     }
     function goBack(move: var) { orSay(qsTr("There is nothing earlier."), () => position(), move) }
     function goToNextCaption() { goOn(false, () => forwardRequested()) }
-    function goOn(stepsCluster: bool, move: var) {
-        stepsCluster ? move() : orSay(qsTr("This is the latest moment."), () => position(), move)
+    function goOn(isStep: bool, move: var) {
+        isStep ? move() : orSay(qsTr("This is the latest moment."), () => position(), move)
     }
 
     title: qsTr("Time")
@@ -60,7 +63,8 @@ CommandGroup {
         keys: ["Right", "PgDown"]
         yields: true
         when: !root.guided
-        onTriggered: root.time.showsPausedCluster ? root.time.step(false) : root.goToNextCaption()
+        repeats: root.repeatsSteps
+        onTriggered: root.time.showsPausedCluster || root.rewinding ? root.time.step(false) : root.goToNextCaption()
     }
     Command {
         name: "step"
@@ -69,7 +73,7 @@ CommandGroup {
               ? qsTr("Advance the cluster to the next caption. With Shift, stop at heartbeats too.")
               : qsTr("Go to the next caption (→)")
         when: root.pausable
-        onTriggered: root.time.controlsCluster ? root.time.stepByClick() : root.goToNextCaption()
+        onTriggered: root.stepsCluster ? root.time.stepByClick() : root.goToNextCaption()
     }
     Command {
         name: "slowly"
@@ -96,7 +100,8 @@ CommandGroup {
         title: qsTr("Next message")
         keys: ["Shift+Right"]
         yields: true
-        onTriggered: root.goOn(root.time.controlsCluster, () => root.time.step(true))
+        repeats: root.repeatsSteps
+        onTriggered: root.goOn(root.stepsCluster, () => root.time.step(true))
     }
     Command {
         name: "slower"

@@ -7,6 +7,7 @@
 #include "tests/runner/test_class.h"
 
 #include <QAccessible>
+#include <QSignalSpy>
 
 #include <algorithm>
 
@@ -115,12 +116,10 @@ private slots:
             QVERIFY(spoken().contains("Kill (SIGKILL)"));
             QTest::keyClick(user.window(), Qt::Key_Escape);
         }
-        const auto isIdle = [&] {
-            return !user.session().actions()->busy() && user.session().time()->showsPausedCluster();
-        };
+        const QSignalSpy notices(user.session().actions(), &gui::Actions::toast);
         user.run("write");
         QVERIFY(eventually([&] {
-            if (!isIdle()) return false;
+            if (!user.session().actions()->queue().isIdle()) return false;
             if (user.stage().messages().size() >= 2) return true;
             user.run("step");
             return false;
@@ -132,6 +131,8 @@ private slots:
         }
         for (const Qt::Key key : {Qt::Key_Return, Qt::Key_Down, Qt::Key_Down, Qt::Key_Return})
             QTest::keyClick(user.window(), key);  // Drop
+        QVERIFY(eventually([&] { return !user.session().actions()->busy(); }));
+        QCOMPARE(notices.last().first().toString(), "");
         QVERIFY(eventually(
             [&] { return !spoken().filter(QRegularExpression("^Selected: .*([Dd]ropped|[Ll]ost)")).isEmpty(); }));
 
@@ -201,7 +202,6 @@ private slots:
         m_user->session().actions()->say("A notice", {}, true);
         QVERIFY(eventually([] { return announced.contains("A notice"); }));
         m_user->run("pause");  // otherwise the next caption may replace this one before a frame shows it
-        QVERIFY(eventually([&] { return m_user->session().time()->clock()->isPaused(); }));
         m_user->run("write");
         QVERIFY(eventually([] { return !announced.filter("appends x").isEmpty(); }));
 #else

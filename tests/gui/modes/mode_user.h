@@ -50,6 +50,13 @@ public:
         if (!file.open(QIODevice::WriteOnly) || file.write(bytes) < 0) qFatal("cannot write %s", qPrintable(name));
     }
 
+    // No cluster can be created while a folder is in place of this lock file. That also stops root.
+    static void blockCreation(bool blocks) {
+        const QString lock = QString::fromStdString(control::clustersDirectory() + "/.creating");
+        QFile::remove(lock);
+        if (!(blocks ? QDir().mkdir(lock) : QDir().rmdir(lock))) qFatal("cannot change %s", qPrintable(lock));
+    }
+
     template <typename Part>
     Part& part(const char* name) const {
         return *window()->property(name).value<Part*>();

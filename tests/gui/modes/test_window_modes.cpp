@@ -106,13 +106,13 @@ private slots:
     void tryAgainRetriesWhatFailed() {
         ModeUser& user = *m_user;
         for (const QString cluster : {"lesson-lesson", "blocked"}) {
-            const QString obstacle = QString::fromStdString(control::clusterDirectory(cluster.toStdString()));
-            user.write(obstacle, {});
+            ModeUser::blockCreation(true);
             QVERIFY(cluster == "blocked" ? user.start({"--open", cluster, "--nodes", "1"}) : user.enter(Mode::Lesson));
             QVERIFY(user.click("Try again") && user.settle());
             QCOMPARE(user.session().phase(), gui::Session::Failed);
             QVERIFY(!user.evaluate("page.timeline.visible").toBool());
-            QVERIFY(QFile::remove(obstacle) && user.click("Try again") && user.settle());
+            ModeUser::blockCreation(false);
+            QVERIFY(user.click("Try again") && user.settle());
             QVERIFY(user.session().controllable());
             QCOMPARE(user.session().clusterName(), cluster);
             QTRY_VERIFY(user.evaluate("page.timeline.visible").toBool());

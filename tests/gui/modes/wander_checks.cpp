@@ -104,7 +104,7 @@ QString WanderChecks::state() const {
 // Returns nothing while the cluster is still changing by itself.
 QStringList WanderChecks::stagedMoment() const {
     gui::Session& session = m_user.content().freePlay().session;
-    if (!session.controllable() || session.rewind()->busy() || session.rewind()->runsSoon()) return {};
+    if (!session.controllable() || session.rewind()->busy()) return {};
     QStringList facts{"cluster " + session.clusterName(), "selected " + session.roster()->marked(),
                       "view " + m_user.evaluate("[workspace, picture, tab, panes.open].join()").toString()};
     for (const auto& mark : session.marks()->all()) facts << QString("bookmark %1").arg(mark.atNs);

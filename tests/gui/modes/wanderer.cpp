@@ -160,9 +160,7 @@ void Wanderer::failAndRetry() {
     const bool ofLesson = below(2) == 0;
     const QString name = QString("blocked%1").arg(m_count), cluster = ofLesson ? "lesson-" + name : name;
     announce("fail and retry", cluster);
-    // A file in place of the cluster's folder also stops root.
-    const QString obstacle = QString::fromStdString(control::clusterDirectory(cluster.toStdString()));
-    m_user.write(obstacle, {});
+    ModeUser::blockCreation(true);
     m_user.write(
         name + ".yaml",
         "title: Sheet\nabout: About\nlooks: sheet\ncluster: {nodes: 1, pace: etcd}\nsteps: [{wait: calm, say: One}]\n");
@@ -173,7 +171,7 @@ void Wanderer::failAndRetry() {
     m_checks.expect(m_user.transition([&] { emit m_user.opener().requested(target); }) && m_user.settle() &&
                         m_user.session().phase() == gui::Session::Failed,
                     "The opening did not fail.");
-    QFile::remove(obstacle);
+    ModeUser::blockCreation(false);
     if (below(4) == 0) return;
     ++m_coverage["tryAgain"];
     m_user.run("tryAgain");

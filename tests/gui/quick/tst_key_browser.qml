@@ -424,12 +424,9 @@ Item {
         }
 
         function test_7_longVersionFitsItsBox() {
-            // The batches are small, so that no write waits long on a busy machine.
-            for (let batch = 0; batch < 10; ++batch) {
-                for (let i = 0; i < 10; ++i)
-                    bench.session.actions.put("counter", "1")
-                tryVerify(() => !bench.session.actions.busy, patience)
-            }
+            for (let i = 0; i < 100; ++i)
+                bench.session.actions.put("counter", "1")
+            tryVerify(() => !bench.session.actions.busy, patience)
             click("counter")
             const newest = () => Find.first(panel, item => item.side === "B" && item.row?.version === 100)
             tryVerify(() => newest() !== null, patience)

@@ -10,6 +10,7 @@
 #include "cluster/control/requests/named_clients.h"
 #include "cluster/control/requests/request_status.h"
 #include "cluster/control/spec/paths.h"
+#include "cluster/control/start_cluster.h"
 #include "cluster/control/why_not.h"
 #include "gui/session/models/node_knowledge.h"
 #include "gui/session/models/text/byte_text.h"
@@ -21,12 +22,13 @@
 #include <QRegularExpression>
 #include <QStandardPaths>
 
+#include <ranges>
+
 namespace raftarium::gui {
 
 namespace {
 
 constexpr std::size_t kValueTyped = 64 << 10;  // bytes
-constexpr int kMaxActionThreads = 64;          // each write during a pause blocks one, and must not delay a kill
 constexpr int kStemMax = 34;                   // a name has up to 40 characters
 
 // Of the value that it writes into a key.
@@ -76,19 +78,27 @@ Actions::Outcome applyTo(control::Cluster& cluster, const QString& copy, const c
     return outcome ? Actions::Outcome(other.error()) : outcome;
 }
 
+// The next command may concern a node that this action has started.
+void awaitStartedNodes(control::Cluster& cluster, const control::Action& action) {
+    const bool startsNodes = std::holds_alternative<control::StartNode>(action) ||
+                             std::holds_alternative<control::StartAll>(action) ||
+                             std::holds_alternative<control::RestartNode>(action);
+    // An etcd node counts as starting for as long as it has no quorum.
+    if (startsNodes && cluster.clock()->isShared()) control::awaitStartingNodes(cluster, std::chrono::seconds(5));
+}
+
 }  // namespace
 
 Actions::Actions(Player& player, Roster& roster, ClusterApi& api, QObject* parent)
-    : QObject(parent), m_player(player), m_roster(roster), m_api(api) {
-    m_workers.setMaxThreadCount(kMaxActionThreads);
-}
+    : QObject(parent), m_player(player), m_roster(roster), m_api(api) {}
 
-Actions::~Actions() { m_workers.waitForDone(); }
+Actions::~Actions() { m_queue.clear(); }
 
 void Actions::setCluster(const QString& name, std::shared_ptr<control::Cluster> cluster) {
     m_clusterName = name;
     m_cluster = std::move(cluster);
     m_clients = m_cluster ? std::make_shared<control::NamedClients>(m_cluster, control::ClientRoles::fixed) : nullptr;
+    m_queue.setClock(m_cluster ? m_cluster->clock() : clock::ClusterClock::realTime());
     m_pending = {};
     m_copy.clear();
     m_both = false;
@@ -97,19 +107,36 @@ void Actions::setCluster(const QString& name, std::shared_ptr<control::Cluster> 
 
 void Actions::act(const control::Action& action, Done done) {
     const QString command = m_player.past() ? lineOf(action) : QString();
-    const bool mayRewind = !isEditInKeys(action);
-    // A double click must not repeat the action that the cluster is being rewound for.
-    const bool isRewinding = m_rewinder && (m_rewinder->busy() || m_rewinder->runsSoon());
-    if (mayRewind && (isRewinding || rewindsFirst())) {
-        const QString line = lineOf(action);
-        if (isRewinding && !line.isEmpty() && m_rewoundFor == line) return;
-        if (rewindsFirst()) m_rewoundFor = line;
-    }
     whenAllowed(
-        command, mayRewind, [this, action, done = std::move(done)] { start(action, done); }, &action);
+        command, !isEditInKeys(action), [this, action, done = std::move(done)] { start(action, done); }, &action);
 }
 
-bool Actions::rewindsFirst() const { return m_rewinder && (m_rewinder->busy() || m_rewinder->continuesFromHere()); }
+// A command whose turn has come applies to the present, wherever the playhead has gone since.
+bool Actions::rewindsFirst() const {
+    return m_rewinder && !m_queue.isInCommand() && (m_rewinder->busy() || m_rewinder->continuesFromHere());
+}
+
+bool Actions::postpone(std::function<void()> retry) {
+    const bool mustWait = !m_queue.isInCommand() && !m_queue.isIdle() && !m_player.past();
+    if (!mustWait && !rewindsFirst()) return false;
+    whenAllowed({}, true, std::move(retry));
+    return true;
+}
+
+void Actions::addRunning(int count) {
+    const bool wasBusy = busy();
+    m_running += count;
+    if (busy() != wasBusy) emit busyChanged();
+}
+
+// The result keeps busy() true until it has run or has been dropped.
+CommandQueue::Command Actions::counted(CommandQueue::Command command) {
+    addRunning(1);
+    const std::shared_ptr<Actions> count(this, [](Actions* actions) { actions->addRunning(-1); });
+    return [count, command = std::move(command)] { command(); };
+}
+
+void Actions::enqueue(CommandQueue::Command command) { m_queue.add(counted(std::move(command))); }
 
 void Actions::whenAllowed(const QString& command, bool mayRewind, std::function<void()> perform,
                           const control::Action* action) {
@@ -125,45 +152,43 @@ void Actions::whenAllowed(const QString& command, bool mayRewind, std::function<
     }
     emit requested();
     if (mayRewind && rewindsFirst()) return m_rewinder->continueFromHere(std::move(perform));
-    if (!m_player.past()) return perform();
+    if (!m_player.past() || m_queue.isInCommand() || isRewinding()) return enqueue(std::move(perform));
     m_pending = std::move(perform);
     emit pastActionAsked(command);
 }
 
 void Actions::confirmPast(bool goLive) {
-    const std::function<void()> perform = std::exchange(m_pending, {});
+    std::function<void()> perform = std::exchange(m_pending, {});
     if (!goLive || !perform) return;
     m_player.follow();
-    perform();
+    enqueue(std::move(perform));
 }
 
 void Actions::start(const control::Action& action, const Done& done) {
+    const bool waitsForClock = control::needsOf(action).waitsForClock;
     emit started(control::requestOf(action).has_value());
-    ++m_running;
-    if (m_running == 1) emit busyChanged();
-    const bool runsSoon = m_rewinder && m_rewinder->runsSoon();
-    if (control::needsOf(action).waitsForClock && m_cluster->clock()->isPaused() && !runsSoon)
-        emit toast(tr("Click Run or Step to let this action finish."), {}, false);
-    m_workers.start([this, action, done, cluster = m_cluster, clients = m_clients, copy = m_both ? m_copy : QString(),
-                     rewinds = m_cluster->clock()->rewinds()] {
-        auto outcome = copy.isEmpty() ? clients->apply(action) : applyTo(*cluster, copy, action);
-        QMetaObject::invokeMethod(
-            this,
-            [this, action, done, rewinds, clusterClock = cluster->clock(), outcome = std::move(outcome)] {
-                if (done) done(outcome);
-                if (--m_running == 0) emit busyChanged();
-                if (!m_cluster || m_cluster->clock() != clusterClock) return;  // that cluster has been closed
-                if (!outcome && endedByRewind(outcome.error(), clusterClock->rewinds() != rewinds)) return;
-                emit finished(action, outcome);
-                tell(action, outcome);
-            },
-            Qt::QueuedConnection);
-    });
+    if (waitsForClock) emit waitingForClock();
+    addRunning(1);
+    const auto finish = [this, action, done, clusterClock = m_cluster->clock(),
+                         rewinds = m_cluster->clock()->rewinds()](const Outcome& outcome) {
+        if (done) done(outcome);
+        addRunning(-1);
+        if (!m_cluster || m_cluster->clock() != clusterClock) return;  // that cluster has been closed
+        if (!outcome && endedByRewind(outcome.error(), clusterClock->rewinds() != rewinds)) return;
+        emit finished(action, outcome);
+        tell(action, outcome);
+    };
+    m_queue.start(waitsForClock ? CommandQueue::JobKind::request : CommandQueue::JobKind::change,
+                  [action, finish, cluster = m_cluster, clients = m_clients, copy = m_both ? m_copy : QString()] {
+                      const Outcome outcome = copy.isEmpty() ? clients->apply(action) : applyTo(*cluster, copy, action);
+                      if (outcome) awaitStartedNodes(*cluster, action);
+                      return [finish, outcome] { finish(outcome); };
+                  });
 }
 
 // The error code alone does not tell, because the members also reject changes with Errc::aborted.
 bool Actions::endedByRewind(const base::Error& error, bool wasRewound) const {
-    return wasRewound || (error.code == base::Errc::aborted && m_rewinder && m_rewinder->busy());
+    return wasRewound || (error.code == base::Errc::aborted && isRewinding());
 }
 
 void Actions::tell(const control::Action& action, const Outcome& outcome) {
@@ -291,10 +316,26 @@ void Actions::hold(const QString& from, const QString& to) {
 
 void Actions::healAll() { act(control::HealAll{}); }
 
+// `plan` turns one command into several actions, which no other command comes between.
+void Actions::actOnStatus(const control::Action& main, Plan plan) {
+    const auto startAll = [this](const std::weak_ptr<control::Cluster>& cluster,
+                                 const std::vector<control::Action>& actions) {
+        if (m_cluster && m_cluster == cluster.lock())
+            for (const control::Action& action : actions | std::views::reverse)
+                m_queue.addFirst(counted([this, action] { start(action, {}); }));
+        addRunning(-1);
+    };
+    const auto perform = [this, startAll, plan = std::move(plan)] {
+        addRunning(1);
+        m_queue.start(CommandQueue::JobKind::change, [startAll, plan, cluster = m_cluster] {
+            return std::bind_front(startAll, std::weak_ptr(cluster), plan(cluster->status()));
+        });
+    };
+    whenAllowed(lineOf(main), true, perform, &main);
+}
+
 void Actions::healEverything(bool startsNodes) {
-    const control::Action heal = control::HealAll{};
-    const auto perform = [this, startsNodes] {
-        const control::ClusterStatus status = m_cluster->status();
+    actOnStatus(control::HealAll{}, [startsNodes](const control::ClusterStatus& status) {
         std::vector<control::Action> actions{control::HealAll{}};
         for (const control::NodeStatus& node : status.nodes)
             if (!node.disk.none()) actions.emplace_back(control::HealDisk{node.spec.name});
@@ -305,17 +346,7 @@ void Actions::healEverything(bool startsNodes) {
             return node.process == observe::ProcessState::stopped;
         };
         if (startsNodes && std::ranges::any_of(status.nodes, isDown)) actions.emplace_back(control::StartAll{});
-        startInOrder(std::move(actions));
-    };
-    whenAllowed(lineOf(heal), true, perform, &heal);
-}
-
-void Actions::startInOrder(std::vector<control::Action> actions) {
-    if (actions.empty()) return;
-    const control::Action first = actions.front();
-    actions.erase(actions.begin());
-    start(first, [this, cluster = m_cluster.get(), rest = std::move(actions)](const Outcome&) {
-        if (m_cluster.get() == cluster) startInOrder(rest);
+        return actions;
     });
 }
 
@@ -333,9 +364,7 @@ control::Action Actions::isolation(const QString& name) { return control::CutLin
 
 void Actions::reconnect(const QString& name) {
     const control::HealLink allLinks{name.toStdString(), "*", true};
-    const control::Action heal = allLinks;
-    const auto perform = [this, allLinks] {
-        const control::ClusterStatus status = m_cluster->status();
+    actOnStatus(allLinks, [allLinks](const control::ClusterStatus& status) {
         std::vector<control::Action> heals;
         bool wasIsolated = false;
         for (const control::NodeStatus& member : status.nodes) {
@@ -344,10 +373,9 @@ void Actions::reconnect(const QString& name) {
             else if (!isIsolated(status, member.spec.id))
                 heals.emplace_back(control::HealLink{allLinks.from, member.spec.name, true});
         }
-        if (!wasIsolated || heals.empty() || heals.size() + 1 == status.nodes.size()) return start(allLinks, {});
-        startInOrder(std::move(heals));
-    };
-    whenAllowed(lineOf(heal), true, perform, &heal);
+        if (!wasIsolated || heals.empty() || heals.size() + 1 == status.nodes.size()) heals = {allLinks};
+        return heals;
+    });
 }
 
 void Actions::staggerTimers(bool stagger) { act(control::staggerTimers(stagger)); }

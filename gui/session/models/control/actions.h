@@ -5,12 +5,13 @@
 // shown, an action on the stage continues the cluster from there if it can, and any other waits for the person to agree
 // to go live.
 //
-// Threads: lives on the GUI thread; the actions run on worker threads of its own.
+// It is used on the GUI thread. Its queue keeps everything that the window does to the cluster in order.
 #pragma once
 
 #include "cluster/control/action/action.h"
 #include "cluster/control/controller.h"
 #include "gui/session/models/cluster_api.h"
+#include "gui/session/models/control/command_queue.h"
 #include "gui/session/models/node_process.h"
 #include "gui/session/models/roster.h"
 #include "gui/session/models/summary.h"
@@ -19,7 +20,6 @@
 #include <QByteArray>
 #include <QObject>
 #include <QString>
-#include <QThreadPool>
 #include <QVariant>
 #include <QtQml/qqmlregistration.h>
 
@@ -39,7 +39,7 @@ class Actions : public QObject {
     Q_OBJECT
     QML_ELEMENT
     QML_UNCREATABLE("belongs to the session")
-    Q_PROPERTY(bool busy READ busy NOTIFY busyChanged)  // an action is under way
+    Q_PROPERTY(bool busy READ busy NOTIFY busyChanged)  // an action is queued or running
     // The copy that fork() made last, and whether it gets the same actions (control/pair.h).
     Q_PROPERTY(QString copyName READ copyName NOTIFY copyChanged)
     Q_PROPERTY(bool both READ both WRITE setBoth NOTIFY copyChanged)
@@ -53,6 +53,8 @@ public:
     const std::shared_ptr<control::Cluster>& sharedCluster() const { return m_cluster; }
     const std::shared_ptr<control::NamedClients>& namedClients() const { return m_clients; }  // null without a cluster
     bool busy() const { return m_running > 0; }
+    CommandQueue& queue() { return m_queue; }
+    void enqueue(CommandQueue::Command command);  // adds it to the queue, and is busy until it has run
 
     // Says why nothing may be done now: a lesson has an open question, say. An empty text: nothing speaks against it.
     // Each `owner` has one; null takes it back. Its argument is null for a client's request.
@@ -65,12 +67,16 @@ public:
         return m_commandObjection ? m_commandObjection(line) : QString();
     }
     struct Rewinder {  // see RewindControl
-        std::function<bool()> busy, runsSoon, continuesFromHere;
+        std::function<bool()> busy, continuesFromHere;
         std::function<void(std::function<void()> perform)> continueFromHere;
     };
     void setRewinder(std::optional<Rewinder> rewinder) { m_rewinder = std::move(rewinder); }
+    bool isRewinding() const { return m_rewinder && m_rewinder->busy(); }
     bool rewindsFirst() const;  // an action on the stage would not apply to the present
-    // Calls `perform` unless something objects. While the past is shown, the cluster is first rewound if `mayRewind`
+    // If a command cannot start now, this queues `retry` and returns true. It is for commands whose details depend on
+    // the moment at which they start.
+    bool postpone(std::function<void()> retry);
+    // Queues `perform` unless something objects. While the past is shown, the cluster is first rewound if `mayRewind`
     // and the moment allow it. Otherwise, the user is asked about `command`.
     void whenAllowed(const QString& command, bool mayRewind, std::function<void()> perform,
                      const control::Action* action = nullptr);
@@ -151,6 +157,7 @@ public:
 signals:
     void requested();              // the user wants to do something to the cluster
     void started(bool isRequest);  // an action or a client's request is about to reach the cluster
+    void waitingForClock();        // that action cannot finish during a pause
     void busyChanged();
     void copyChanged();
     void copied(const QString& cluster);
@@ -162,7 +169,10 @@ signals:
 
 private:
     void start(const control::Action& action, const Done& done);
-    void startInOrder(std::vector<control::Action> actions);
+    using Plan = std::function<std::vector<control::Action>(const control::ClusterStatus&)>;
+    void actOnStatus(const control::Action& main, Plan plan);
+    void addRunning(int count);
+    CommandQueue::Command counted(CommandQueue::Command command);
     bool endedByRewind(const base::Error& error, bool wasRewound) const;
     void tell(const control::Action& action, const Outcome& outcome);
     QString keysText(const control::Action& action, const control::ActionOutcome& outcome) const;
@@ -175,14 +185,13 @@ private:
     std::shared_ptr<control::Cluster> m_cluster;
     std::shared_ptr<control::NamedClients> m_clients;
     std::optional<Rewinder> m_rewinder;
-    QString m_rewoundFor;  // the command of the latest action that waited for a rewind
     QString m_copy;
     bool m_both = false;
     std::function<void()> m_pending;                   // until confirmPast()
     std::map<const QObject*, Objection> m_objections;  // each may be null
     CommandObjection m_commandObjection;
-    QThreadPool m_workers;
     int m_running = 0;
+    CommandQueue m_queue;
 };
 
 }  // namespace raftarium::gui

@@ -14,15 +14,10 @@
 namespace raftarium::gui {
 
 BranchControl::BranchControl(const RewindControl& rewind, Actions& actions) : m_rewind(rewind), m_actions(actions) {
-    m_worker.setMaxThreadCount(1);
     connect(&rewind, &RewindControl::changed, this, &BranchControl::refresh);
 }
 
-void BranchControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
-    if (cluster == m_cluster) return;
-    m_worker.waitForDone();  // its jobs use the previous cluster
-    m_cluster = std::move(cluster);
-}
+void BranchControl::setCluster(std::shared_ptr<control::Cluster> cluster) { m_cluster = std::move(cluster); }
 
 void BranchControl::refresh() {
     constexpr int kMenuWidthInEm = 30;
@@ -99,11 +94,13 @@ void BranchControl::deleteBranch(int number) {
 // The cluster announces the change itself, so only a failure is reported here.
 void BranchControl::runInBackground(std::function<base::Status(control::Cluster&)> work) {
     if (!m_cluster) return;
-    m_worker.start([this, cluster = m_cluster.get(), job = std::move(work)] {
-        const base::Status status = job(*cluster);
-        if (status) return;
-        QMetaObject::invokeMethod(this, [this, error = status.error()] { m_actions.say(say(error), {}, true); });
-    });
+    const auto job = [this, cluster = m_cluster, work = std::move(work)] {
+        return [this, status = work(*cluster)] {
+            if (!status) m_actions.say(say(status.error()), {}, true);
+        };
+    };
+    CommandQueue& queue = m_actions.queue();
+    queue.add([&queue, job] { queue.start(CommandQueue::JobKind::change, job); });
 }
 
 }  // namespace raftarium::gui

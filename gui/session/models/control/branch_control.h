@@ -9,7 +9,6 @@
 #include "gui/session/models/row_model.h"
 
 #include <QObject>
-#include <QThreadPool>
 #include <QtQml/qqmlregistration.h>
 
 #include <functional>
@@ -83,7 +82,6 @@ private:
     Actions& m_actions;
     std::shared_ptr<control::Cluster> m_cluster;
     RowModel<BranchRow> m_rows;
-    QThreadPool m_worker;  // last, because its jobs use the others
 };
 
 }  // namespace raftarium::gui

@@ -19,12 +19,12 @@ constexpr int kSeedMax = 99'999;
 }  // namespace
 
 ChaosControl::~ChaosControl() {
-    stop();
+    endRun();
     m_healers.waitForDone();
 }
 
 void ChaosControl::setCluster(const QString& name, std::shared_ptr<control::Cluster> cluster) {
-    stop();
+    endRun();
     m_cluster = std::move(cluster);
     m_name = name;
     emit changed();
@@ -41,6 +41,14 @@ QString ChaosControl::line() const {
 }
 
 void ChaosControl::start() {
+    m_queue.add([this] { beginRun(); });
+}
+
+void ChaosControl::stop() {
+    m_queue.add([this] { endRun(); });
+}
+
+void ChaosControl::beginRun() {
     if (!m_cluster || m_run) return;
     const control::ClusterSpec spec = m_cluster->status().spec;
     control::ChaosOptions options = control::chaosFor(spec.timing);
@@ -69,10 +77,13 @@ void ChaosControl::start() {
     emit changed();
 }
 
-void ChaosControl::stop() {
+void ChaosControl::endRun() {
     if (!m_run) return;
     // Its end waits until everything is healed.
-    m_healers.start([run = std::exchange(m_run, nullptr)]() mutable { run.reset(); });
+    m_healers.start([run = std::exchange(m_run, nullptr), receipt = m_queue.holdUntilReceipt()]() mutable {
+        run.reset();
+        receipt.confirm();
+    });
     emit changed();
 }
 

@@ -6,6 +6,7 @@
 #pragma once
 
 #include "cluster/control/chaos/chaos_run.h"
+#include "gui/session/models/control/command_queue.h"
 
 #include <QObject>
 #include <QString>
@@ -26,7 +27,7 @@ class ChaosControl : public QObject {
     Q_PROPERTY(QString line READ line NOTIFY changed)  // the command that does the same
 
 public:
-    using QObject::QObject;
+    explicit ChaosControl(CommandQueue& queue) : m_queue(queue) {}
     ~ChaosControl() override;
 
     void setCluster(const QString& name, std::shared_ptr<control::Cluster> cluster);  // ends what runs
@@ -38,13 +39,17 @@ public:
     QString line() const;
 
     Q_INVOKABLE void start();
-    Q_INVOKABLE void stop();  // at once; the cluster is healed on another thread
+    Q_INVOKABLE void stop();  // the cluster is healed on another thread
 
 signals:
     void changed();
     void refused(const QString& text);
 
 private:
+    void beginRun();
+    void endRun();
+
+    CommandQueue& m_queue;
     std::shared_ptr<control::Cluster> m_cluster;
     std::shared_ptr<control::ChaosRun> m_run;
     std::uint64_t m_runs = 0;  // tells the last one from those that are ending

@@ -24,7 +24,7 @@ constexpr std::int64_t kCallTimeoutMs = 5000;
 
 }  // namespace
 
-LoadControl::LoadControl(ClusterApi& api, QObject* parent) : QObject(parent), m_api(api) {
+LoadControl::LoadControl(ClusterApi& api, CommandQueue& queue) : m_api(api), m_queue(queue) {
     m_look.setInterval(kLookEvery);
     connect(&m_look, &QTimer::timeout, this, &LoadControl::look);
 }
@@ -52,6 +52,10 @@ QString LoadControl::line() const {
 }
 
 void LoadControl::start() {
+    m_queue.add([this] { beginLoad(); });
+}
+
+void LoadControl::beginLoad() {
     if (m_load || !m_api.reachable()) return;
     if (m_cluster.isEmpty()) {
         m_problem = tr("This remote cluster is open in read-only mode.");

@@ -7,6 +7,7 @@
 
 #include "cluster/load/steered_load.h"
 #include "gui/session/models/cluster_api.h"
+#include "gui/session/models/control/command_queue.h"
 
 #include <QObject>
 #include <QString>
@@ -31,7 +32,7 @@ class LoadControl : public QObject {
     Q_PROPERTY(QString line READ line NOTIFY changed)                // the command that does the same
 
 public:
-    explicit LoadControl(ClusterApi& api, QObject* parent = nullptr);
+    LoadControl(ClusterApi& api, CommandQueue& queue);
     ~LoadControl() override;
 
     void setCluster(const QString& name);  // ends what runs
@@ -53,9 +54,11 @@ signals:
     void began(const QString& line);
 
 private:
+    void beginLoad();
     void look();
 
     ClusterApi& m_api;
+    CommandQueue& m_queue;
     std::shared_ptr<load::SteeredLoad> m_load;
     QTimer m_look;  // while it runs
     QThreadPool m_enders;

@@ -23,8 +23,6 @@ namespace raftarium::gui {
 namespace {
 
 constexpr int kSubscribingTimeoutMs = 3000;
-// The clock runs again when the action has finished. An action that waits for time to pass gets only this long.
-constexpr int kActingTimeoutMs = 400;
 
 // A run's title describes its actions, requests and elections.
 bool mayChangeTitles(const observe::Event& event) {
@@ -59,17 +57,9 @@ QString errorAsSentence(const base::Error& error) {
 
 RewindControl::RewindControl(Player& player, Actions& actions, TimeControl& time)
     : m_player(player), m_actions(actions), m_time(time) {
-    m_worker.setMaxThreadCount(1);
     m_timeout.setSingleShot(true);
-    connect(&m_timeout, &QTimer::timeout, this, [this] {
-        if (m_state == State::subscribing)
-            finish();
-        else
-            runCluster();
-    });
-    connect(&actions, &Actions::busyChanged, this, [this] {
-        if (m_state == State::acting && !m_actions.busy()) runCluster();
-    });
+    connect(&m_timeout, &QTimer::timeout, this, &RewindControl::finish);
+    connect(&time, &TimeControl::pauseAfterRewindRequested, this, [this] { m_runsAfterward = false; });
     connect(&actions, &Actions::finished, this, [this](const control::Action&, const Actions::Outcome& outcome) {
         if (!outcome) m_ownFailure = outcome.error().text;
     });
@@ -77,9 +67,9 @@ RewindControl::RewindControl(Player& player, Actions& actions, TimeControl& time
     connect(&time, &TimeControl::changed, this, &RewindControl::refreshHint);
     connect(&time, &TimeControl::changed, this, &RewindControl::availableChanged);
     connect(this, &RewindControl::changed, this, &RewindControl::availableChanged);
-    actions.setRewinder(Actions::Rewinder{
-        [this] { return busy(); }, [this] { return runsSoon(); }, [this] { return continuesFromHere(); },
-        [this](std::function<void()> perform) { continueFromHere(std::move(perform)); }});
+    actions.setRewinder(
+        Actions::Rewinder{[this] { return busy(); }, [this] { return continuesFromHere(); },
+                          [this](std::function<void()> perform) { continueFromHere(std::move(perform)); }});
 }
 
 RewindControl::~RewindControl() {
@@ -90,7 +80,6 @@ RewindControl::~RewindControl() {
 void RewindControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
     if (cluster == m_cluster) return;
     m_work.cancel();
-    m_worker.waitForDone();  // its jobs keep the cluster open
     m_work.end();
     m_cluster = std::move(cluster);
     const control::ClusterSpec spec = m_cluster ? m_cluster->status().spec : control::ClusterSpec();
@@ -99,27 +88,34 @@ void RewindControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
     m_shownRewinds = m_cluster ? m_cluster->clock()->rewinds() : 0;
     m_openedNs = m_cluster ? m_cluster->clock()->latest() : 0;
     m_silentNodes.clear();
+    m_isReadingPast = m_isPastOutdated = false;
     enter(State::idle);
     setFailure({});
     setPast({});
 }
 
 template <typename Work, typename Done>
-void RewindControl::runInBackground(Work work, Done done) {
-    m_worker.start([this, cluster = m_cluster.get(), work = std::move(work), done = std::move(done)] {
-        QMetaObject::invokeMethod(this, [this, cluster, done, result = work(*cluster)] {
-            if (m_cluster.get() == cluster) done(result);
-        });
+void RewindControl::runInBackground(CommandQueue::JobKind kind, Work work, Done done) {
+    m_actions.queue().start(kind, [this, cluster = m_cluster, work = std::move(work), done = std::move(done)] {
+        return [this, original = std::weak_ptr(cluster), done, result = work(*cluster)] {
+            if (m_cluster && m_cluster == original.lock()) done(result);
+        };
     });
 }
 
 // --- The past ------------------------------------------------------------------------------------------------------
 
 void RewindControl::refreshPast() {
-    runInBackground([](control::Cluster& cluster) { return cluster.past(); },
-                    [this](const base::Result<control::Past>& past) {
-                        if (past) setPast(*past);
-                    });
+    m_isPastOutdated = std::exchange(m_isReadingPast, true);
+    if (m_isPastOutdated) return;
+    runInBackground(
+        CommandQueue::JobKind::unordered, [](control::Cluster& cluster) { return cluster.past(); },
+        [this, rewinds = m_cluster->clock()->rewinds()](const base::Result<control::Past>& past) {
+            m_isReadingPast = false;
+            const bool wasRewound = m_cluster->clock()->rewinds() != rewinds;
+            if (past && !wasRewound) setPast(*past);
+            if (m_isPastOutdated || wasRewound) refreshPast();
+        });
 }
 
 void RewindControl::setPast(const control::Past& past) {
@@ -189,38 +185,44 @@ void RewindControl::setFailure(const QString& text) {
 
 // --- Requests ------------------------------------------------------------------------------------------------------
 
+void RewindControl::sayNotReady() {
+    m_actions.say(tr("Nothing was done, because the cluster is not ready yet. Try again in a moment."), {}, true);
+}
+
 void RewindControl::continueFromHere(std::function<void()> perform) {
-    if (busy()) {
-        // An action may join the rewind in progress only if the window shows the moment that it leads to.
-        const bool showsTarget =
-            m_state == State::subscribing ? m_player.following() : m_player.atNs() == m_request.toNs;
-        if (showsTarget) return m_pending.push_back(std::move(perform));
-        return m_actions.say(tr("Nothing was done, because the cluster is not ready yet. Try again in a moment."), {},
-                             true);
+    if (!busy()) {
+        m_runsAfterward = !m_time.clusterPaused() || m_player.mode() == Player::Playing;
+        m_player.pause();
+        begin({.toNs = m_player.atNs(), .mayUndoOthersWrites = false});
+    } else if (m_player.past() && m_request.toNs != 0 && m_player.atNs() != m_request.toNs) {
+        return sayNotReady();  // the window shows another moment than the one that this rewind leads to
     }
-    m_pending.push_back(std::move(perform));
-    m_runsAfterward = runsSoon() || !m_time.clusterPaused() || m_player.mode() == Player::Playing;
-    m_player.pause();
-    replay({.toNs = m_player.atNs(), .mayUndoOthersWrites = false});
+    m_hasCommands = true;
+    m_actions.enqueue([succeeded = m_succeeded, perform = std::move(perform)] {
+        if (*succeeded) perform();
+    });
 }
 
 void RewindControl::goTo(int number) {
-    if (!m_cluster || busy()) return;
+    if (!m_cluster) return;
+    if (busy()) return sayNotReady();
     m_runsAfterward = false;
-    replay({.branch = number, .mayUndoOthersWrites = false});
+    begin({.branch = number, .mayUndoOthersWrites = false});
 }
 
 void RewindControl::restartNodes() {
-    if (!m_cluster || busy()) return;
+    if (!m_cluster) return;
+    if (busy()) return sayNotReady();
     m_runsAfterward = !m_time.clusterPaused();
-    replay({.restart = true});
+    begin({.restart = true});
 }
 
 void RewindControl::confirmUndo(bool undo) {
     if (m_state != State::confirming) return;
     if (!undo) return enter(State::idle);
     m_request.mayUndoOthersWrites = true;
-    replay(m_request);
+    enter(State::replaying);
+    replay();
 }
 
 // --- The states ----------------------------------------------------------------------------------------------------
@@ -228,24 +230,33 @@ void RewindControl::confirmUndo(bool undo) {
 void RewindControl::enter(State state) {
     m_state = state;
     m_timeout.stop();
-    if (state == State::idle) m_pending.clear();
+    if (state == State::idle) m_hold.reset();
     if (state == State::subscribing) m_timeout.start(kSubscribingTimeoutMs);
-    if (state == State::acting) m_timeout.start(kActingTimeoutMs);
     refreshHint();
     emit stateChanged();
 }
 
-void RewindControl::replay(const control::RewindRequest& request) {
+void RewindControl::begin(const control::RewindRequest& request) {
     m_request = request;
+    m_succeeded = std::make_shared<bool>(false);
+    m_hasCommands = false;
     setFailure({});
     m_ownFailure.clear();
+    enter(State::replaying);
+    m_actions.queue().add([this] {
+        m_hold = m_actions.queue().hold();
+        replay();
+    });
+}
+
+void RewindControl::replay() {
     runInBackground(
-        [request, progress = m_work.begin()](control::Cluster& cluster) {
+        CommandQueue::JobKind::change,
+        [request = m_request, progress = m_work.begin()](control::Cluster& cluster) {
             const control::ProgressTold told(progress);
             return cluster.rewind(request);
         },
         [this](const base::Status& status) { noteReplayed(status); });
-    enter(State::replaying);
 }
 
 // A rewind that has failed may have restarted the nodes, so it goes through the same states.
@@ -278,22 +289,17 @@ void RewindControl::advance() {
 }
 
 void RewindControl::finish() {
-    const std::vector<std::function<void()>> pending = std::exchange(m_pending, {});
+    *m_succeeded = m_result.ok();
     m_player.follow();
-    enter(m_result && m_runsAfterward ? State::acting : State::idle);
+    if (m_result && m_hasCommands) emit aboutToAct();
+    if (m_result && m_runsAfterward) m_time.resume();  // after the commands that have waited
+    enter(State::idle);
     if (m_wasCanceled) return m_actions.say(errorAsSentence(m_result.error()), {}, false);
     if (!m_result) return setFailure(errorAsSentence(m_result.error()));
     if (m_request.restart)
         m_actions.say(tr("The nodes have restarted. You can go back to any moment from now on."), {}, false);
     if (m_request.branch != 0 && m_past.restart != control::Past::Restart::none)
         m_actions.say(say(control::restartText(m_past.restart)), {}, true);
-    if (!pending.empty()) emit aboutToAct();
-    for (const auto& perform : pending) perform();
-}
-
-void RewindControl::runCluster() {
-    enter(State::idle);
-    m_time.resume();
 }
 
 // --- Situations ----------------------------------------------------------------------------------------------------
@@ -310,19 +316,21 @@ QString RewindControl::suggestedFile() const {
 void RewindControl::save(const QString& file) {
     const QString path = pathOfTyped(file);
     m_actions.whenAllowed({}, true, [this, path] {
-        if (m_state == State::acting) enter(State::idle);  // the cluster stays at the saved moment
         makeOfferedFolder(path);
-        runInBackground([path](control::Cluster& cluster) { return cluster.saveSituation(path.toStdString()); },
-                        [this, path](const base::Status& status) {
-                            if (!status) return m_actions.say(say(status.error()), {}, true);
-                            emit saved();
-                            m_actions.say(m_cluster->clock()->isInLockstep()
-                                              ? tr("The situation was saved.")
-                                              : tr("The situation was saved. Its nodes will restart from their disks, "
-                                                   "because this moment cannot be repeated."),
-                                          path, false);
-                        });
+        runInBackground(
+            CommandQueue::JobKind::change,
+            [path](control::Cluster& cluster) { return cluster.saveSituation(path.toStdString()); },
+            [this, path](const base::Status& status) {
+                if (!status) return m_actions.say(say(status.error()), {}, true);
+                emit saved();
+                m_actions.say(m_cluster->clock()->isInLockstep()
+                                  ? tr("The situation was saved.")
+                                  : tr("The situation was saved. Its nodes will restart from their disks, "
+                                       "because this moment cannot be repeated."),
+                              path, false);
+            });
     });
+    m_runsAfterward = false;  // the cluster stays at the saved moment
 }
 
 }  // namespace raftarium::gui

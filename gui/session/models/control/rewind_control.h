@@ -7,10 +7,10 @@
 
 #include "cluster/control/controller.h"
 #include "cluster/observe/cluster_state.h"
+#include "gui/session/models/control/command_queue.h"
 #include "gui/session/models/control/long_work.h"
 
 #include <QObject>
-#include <QThreadPool>
 #include <QTimer>
 #include <QtQml/qqmlregistration.h>
 
@@ -56,15 +56,14 @@ public:
     bool hasCutoff() const { return m_past.cutoff.has_value(); }
     QString cutoffReason() const;
     bool canSave() const { return m_canSave; }
-    bool busy() const { return m_state != State::idle && m_state != State::acting; }
-    bool runsSoon() const { return m_state == State::acting; }  // the cluster is paused only for the user's action
+    bool busy() const { return m_state != State::idle; }
     bool continuesFromHere() const;
     QString hint() const { return m_hint; }
     QString progressText() const;
     QString failure() const { return m_failure; }
     LongWork* work() { return &m_work; }
 
-    // Rewinds to the playhead, and calls `perform` once the session shows that moment as the present.
+    // Rewinds to the playhead, and queues `perform` behind that. It is dropped if the rewind fails.
     void continueFromHere(std::function<void()> perform);
     Q_INVOKABLE void goTo(int number);        // continues from the end of this branch
     Q_INVOKABLE void restartNodes();          // makes the cluster rewindable again after a cutoff
@@ -92,22 +91,22 @@ private:
         replaying,    // the supervisor repeats the run, or finds that the user must confirm that first
         loading,      // ClusterLink reads the new history
         subscribing,  // the nodes' telemetry is not back yet, so the effects of an action would be missed
-        acting,       // the user's action reaches the paused cluster, which runs again afterward
     };
 
     template <typename Work, typename Done>
-    void runInBackground(Work work, Done done);
+    void runInBackground(CommandQueue::JobKind kind, Work work, Done done);
     void refreshPast();
     QString hintInThePast() const;
     void refreshHint();
     void setFailure(const QString& text);
 
+    void sayNotReady();
     void enter(State state);
-    void replay(const control::RewindRequest& request);
+    void begin(const control::RewindRequest& request);
+    void replay();
     void noteReplayed(const base::Status& status);
     void advance();  // leaves loading and subscribing once they have nothing to wait for
     void finish();
-    void runCluster();
 
     Player& m_player;
     Actions& m_actions;
@@ -122,16 +121,16 @@ private:
     LongWork m_work;
 
     State m_state = State::idle;
-    QTimer m_timeout;  // of subscribing and acting
+    QTimer m_timeout;  // of subscribing
     control::RewindRequest m_request;
     base::Status m_result;
-    std::vector<std::function<void()>> m_pending;
-    bool m_runsAfterward = false, m_wasCanceled = false;
+    CommandQueue::Hold m_hold;          // from the rewind's turn until the window shows its result
+    std::shared_ptr<bool> m_succeeded;  // the commands that wait for this rewind share it
+    bool m_hasCommands = false, m_runsAfterward = false, m_wasCanceled = false;
+    bool m_isReadingPast = false, m_isPastOutdated = false;
     // The new history can arrive before the supervisor's response, so these are kept current in every state.
     std::uint32_t m_shownRewinds = 0;         // of the clock, when the session got its history
     std::set<observe::NodeId> m_silentNodes;  // have not sent their state since then
-
-    QThreadPool m_worker;  // last, because its jobs use the others
 };
 
 }  // namespace raftarium::gui

@@ -8,8 +8,6 @@
 #include "gui/session/models/node_knowledge.h"
 #include "gui/session/models/text/say.h"
 
-#include <QSemaphore>
-
 #include <span>
 
 namespace raftarium::gui {
@@ -17,7 +15,6 @@ namespace {
 
 // This is longer than a node's own timeout at classroom pace, so that the node's error is the one shown.
 constexpr std::int64_t kStageRequestTimeoutMs = 15'000;
-constexpr int kReconnectTimeoutMs = 1000;
 constexpr int kUsualClients = 4;  // beyond these, a client is added only for a role that has none
 constexpr std::size_t kMaxEventsVisited = 100'000;
 
@@ -66,20 +63,32 @@ bool hasLostItsRead(const observe::History& history, const observe::ClientStatus
 StageClients::StageClients(Actions& actions, const Roster& roster, const ClusterApi& api,
                            const observe::History* history)
     : m_actions(actions), m_roster(roster), m_api(api) {
-    m_workers.setMaxThreadCount(2 * control::kClientNames.size());
     connect(&actions, &Actions::copyChanged, this, [this] { m_mirror.reset(); });
     reset(history);
 }
 
-StageClients::~StageClients() {
-    for (auto& [client, request] : m_inFlight) request.stop.request_stop();
+StageClients::~StageClients() { cancelAll(); }
+
+void StageClients::cancelAll() {
+    for (auto& [client, request] : std::exchange(m_inFlight, {})) request.stop.request_stop();
+}
+
+void StageClients::runClient(const QString& client, std::function<void(const std::stop_token&)> work) {
+    const std::stop_token stop = m_inFlight[client].stop.get_token();
+    m_actions.queue().start(CommandQueue::JobKind::cancelableRequest, [this, client, stop, work = std::move(work)] {
+        work(stop);
+        return [this, client, stop] {
+            if (stop.stop_requested()) return;
+            collectResponses();
+            m_inFlight.erase(client);
+        };
+    });
 }
 
 void StageClients::reset(const observe::History* history) {
     m_history = history;
     m_view = nullptr;
-    for (auto& [client, request] : std::exchange(m_inFlight, {})) request.stop.request_stop();
-    m_workers.waitForDone();  // they keep the cluster open
+    cancelAll();
     m_key = QStringLiteral("x");
     m_value = QStringLiteral("1");
     m_lastRead.reset();
@@ -106,28 +115,17 @@ void StageClients::resume() {
         // A wiped node has a new ID at the same address. A client without a node has lost its connection.
         const bool isCutOff = wouldWriteTwice(*m_history, status) || hasLostItsRead(*m_history, status);
         status.node = isCutOff ? 0 : m_roster.idOf(m_roster.nameOf(status.node));
-        const auto connected = std::make_shared<QSemaphore>();
-        const auto continuation =
-            m_actions.namedClients()->resume(status, kStageRequestTimeoutMs, {}, [connected] { connected->release(); });
+        const auto continuation = m_actions.namedClients()->resume(status, kStageRequestTimeoutMs);
         if (status.verb == observe::ClientVerb::other) continue;  // the app itself
         m_roles[client] = status.verb == observe::ClientVerb::read    ? Read
                           : status.verb == observe::ClientVerb::watch ? Watch
                           : status.verb == observe::ClientVerb::lock  ? Lock
                                                                       : Write;
 
-        if (!continuation) continue;
-        const std::stop_token stop = m_inFlight[client].stop.get_token();
-        m_workers.start([this, client, continuation, stop, owner = m_actions.namedClients()] {
-            continuation(stop);
-            QMetaObject::invokeMethod(this, [this, client, stop] {
-                if (!stop.stop_requested()) m_inFlight.erase(client);
-            });
-        });
-        // The next action may kill the node, and a client notices that only if it is connected.
-        const observe::NodeState* const node = m_history->live().node(status.node);
-        const bool isRequest = status.verb == observe::ClientVerb::read || status.verb == observe::ClientVerb::write;
-        if (isRequest && node != nullptr && node->process == observe::ProcessState::running)
-            (void)connected->tryAcquire(1, kReconnectTimeoutMs);
+        // The next command waits for this one, because a client notices a node's death only if it is connected.
+        if (continuation)
+            runClient(client,
+                      [continuation, owner = m_actions.namedClients()](const auto& stop) { continuation(stop); });
     }
     emit defaultsChanged();
 }
@@ -211,7 +209,11 @@ QString StageClients::chooseClient(const Request& request, bool mayMove) const {
             continue;
         if (oldest == nullptr || status.changedNs < oldest->changedNs) oldest = &status;
     }
-    return oldest == nullptr ? QString() : QString::fromStdString(oldest->name);
+    if (oldest != nullptr) return QString::fromStdString(oldest->name);
+    // After several quick commands, a client may have its response before the window shows that client at all.
+    for (const auto& [client, role] : m_roles)
+        if (role == roleOf(request.kind) && role != Watch && !m_inFlight.contains(client)) return client;
+    return {};
 }
 
 QString StageClients::unusedName(Kind kind) const {
@@ -235,25 +237,24 @@ void StageClients::sendLock(const QString& node, bool withRival) {
         return m_actions.say(tr("There is no room for another client. Click a client to remove it."), {}, true);
     emit m_actions.started(true);
     m_roles[client] = Lock;
-    const std::stop_token stop = m_inFlight[client].stop.get_token();
-    m_workers.start([this, client, node, withRival, stop, clients = m_actions.namedClients()] {
+    const auto sendRival = [this, queue = &m_actions.queue()](const std::stop_token& stop) {
+        QMetaObject::invokeMethod(queue, [this, queue, stop] {
+            queue->add([this, stop] {
+                if (!stop.stop_requested()) sendLock(leader(), false);
+            });
+        });
+    };
+    runClient(client, [=, clients = m_actions.namedClients()](const std::stop_token& stop) {
         bool needsRival = withRival;
-        clients->lock(client.toStdString(), node.toStdString(), kStageRequestTimeoutMs, stop,
-                      [this, stop, &needsRival] {
-                          if (!std::exchange(needsRival, false)) return;
-                          QMetaObject::invokeMethod(this, [this, stop] {
-                              if (!stop.stop_requested()) sendLock(leader(), false);
-                          });
-                      });
-        QMetaObject::invokeMethod(this, [this, client, stop] {
-            if (!stop.stop_requested()) m_inFlight.erase(client);
+        clients->lock(client.toStdString(), node.toStdString(), kStageRequestTimeoutMs, stop, [&] {
+            if (std::exchange(needsRival, false)) sendRival(stop);
         });
     });
 }
 
 void StageClients::send(Kind kind, const QString& node) {
-    // The client, the node and the value depend on the moment, so they are chosen after the rewind.
-    if (m_actions.rewindsFirst()) return m_actions.whenAllowed({}, true, [this, kind, node] { send(kind, node); });
+    // The client, the node and the value depend on the moment, so they are chosen when the command starts.
+    if (m_actions.postpone([this, kind, node] { send(kind, node); })) return;
     if (kind == Lock) {
         if (m_api.readOnly())
             return m_actions.say(tr("This connection is read-only. You can allow writes from the cluster menu."), {},
@@ -288,13 +289,12 @@ QVariant StageClients::settingsOf(const QString& client) const {
 }
 
 void StageClients::change(const QString& client, Kind kind, const QString& key, const QString& value) {
-    if (m_actions.rewindsFirst())
-        return m_actions.whenAllowed({}, true, [this, client, kind, key, value] { change(client, kind, key, value); });
+    if (m_actions.postpone([this, client, kind, key, value] { change(client, kind, key, value); })) return;
     if (const auto request = nextRequestOf(client)) submit({client, request->node, kind, key, value});
 }
 
 void StageClients::move(const QString& client, const QString& node) {
-    if (m_actions.rewindsFirst()) return m_actions.whenAllowed({}, true, [this, client, node] { move(client, node); });
+    if (m_actions.postpone([this, client, node] { move(client, node); })) return;
     auto request = nextRequestOf(client);
     if (!request) return;
     if (request->kind == Lock) return m_actions.say(tr("A lock’s client stays with its node."), {}, false);
@@ -307,7 +307,7 @@ void StageClients::cancel(const QString& client) {
 }
 
 void StageClients::remove(const QString& client) {
-    if (m_actions.rewindsFirst()) return m_actions.whenAllowed({}, true, [this, client] { remove(client); });
+    if (m_actions.postpone([this, client] { remove(client); })) return;
     for (const auto& clients : {m_actions.namedClients(), m_mirror})
         if (clients) clients->remove(client.toStdString());
     cancel(client);
@@ -316,7 +316,8 @@ void StageClients::remove(const QString& client) {
 }
 
 void StageClients::clear() {
-    if (m_roles.empty() && m_history->live().clients.empty() && !m_actions.rewindsFirst())
+    if (m_actions.postpone([this] { clear(); })) return;
+    if (m_roles.empty() && m_history->live().clients.empty())
         return m_actions.say(tr("There are no clients."), {}, false);
     for (const char* name : control::kClientNames) remove(QLatin1String(name));
 }
@@ -389,13 +390,8 @@ void StageClients::start(const Request& request) {
         inFlight.previousSentNs = previous->sentNs;
     if (request.kind == Write) inFlight.writtenKey = request.key;
     const std::stop_token stop = inFlight.stop.get_token();
-    m_workers.start([this, client = request.client, stop, sent = build(request), clients = m_actions.namedClients()] {
-        (void)clients->send(sent, kStageRequestTimeoutMs, stop);
-        QMetaObject::invokeMethod(this, [this, client, stop] {
-            if (stop.stop_requested()) return;
-            collectResponses();
-            m_inFlight.erase(client);
-        });
+    runClient(request.client, [sent = build(request), clients = m_actions.namedClients()](const auto& token) {
+        (void)clients->send(sent, kStageRequestTimeoutMs, token);
     });
     m_actions.say({}, {}, false);  // clears the previous notice
     if (m_actions.both() && !m_mirror) {
@@ -405,8 +401,9 @@ void StageClients::start(const Request& request) {
             m_actions.say(gui::say(fork.error()), {}, true);
     }
     if (m_mirror)
-        m_workers.start([stop, sent = build(request), mirror = m_mirror] {
+        m_actions.queue().start(CommandQueue::JobKind::request, [stop, sent = build(request), mirror = m_mirror] {
             (void)mirror->send(sent, kStageRequestTimeoutMs, stop);
+            return CommandQueue::Command();
         });
 
     m_key = request.key;

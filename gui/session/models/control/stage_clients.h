@@ -10,10 +10,10 @@
 #include "gui/session/models/control/actions.h"
 
 #include <QObject>
-#include <QThreadPool>
 #include <QVariant>
 #include <QtQml/qqmlregistration.h>
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -39,6 +39,7 @@ public:
     StageClients(Actions& actions, const Roster& roster, const ClusterApi& api, const observe::History* history);
     ~StageClients() override;
     void reset(const observe::History* history);  // cancels the requests in flight
+    void cancelAll();
     void resume();  // takes over the clients that the history has at its end, after a rewind
     void setView(const observe::ClusterState* view) { m_view = view; }  // the state at the playhead
 
@@ -86,6 +87,8 @@ private:
     control::ClientRequest build(const Request& request) const;
     void submit(const Request& request);
     void start(const Request& request);
+    // `work` blocks until its request has ended, or until the token asks it to stop.
+    void runClient(const QString& client, std::function<void(const std::stop_token&)> work);
     void sendLock(const QString& node, bool withRival);
     void collectResponses();
     void rememberWrite(const QString& key, qint64 revision);
@@ -102,7 +105,6 @@ private:
     std::map<QString, Kind> m_roles;                  // by client, from its first request until it is removed
     std::map<QString, qint64> m_writtenAt;            // the revision of our latest write to each key
     std::shared_ptr<control::NamedClients> m_mirror;  // of the fork that gets the same actions
-    QThreadPool m_workers;
 };
 
 }  // namespace raftarium::gui

@@ -15,8 +15,6 @@
 namespace raftarium::gui {
 namespace {
 
-constexpr int kPauseTimeoutMs = 2000;
-
 bool isOtherProgramWaiting(const observe::ClusterState& state, const clock::ClusterClock& clock, int sampleWrites) {
     const auto isOtherWrite = [](const auto& call) {
         return observe::isFromOtherProgram(call.second) && call.second.answeredNs == 0;
@@ -27,16 +25,15 @@ bool isOtherProgramWaiting(const observe::ClusterState& state, const clock::Clus
 }  // namespace
 
 TimeControl::TimeControl(Player& player, Actions& actions) : m_player(player), m_actions(actions) {
-    m_worker.setMaxThreadCount(1);  // commands run in order
     connect(&player, &Player::changed, this, &TimeControl::changed);
     connect(&actions, &Actions::started, this, [this](bool isRequest) {
-        cancelSteps();
-        // The action runs on another thread, and must not overtake a pause that the window already shows.
-        if (clusterPaused() && !m_clock->isPaused()) m_worker.waitForDone(kPauseTimeoutMs);
         if (!controlsCluster() || !autoSpeed()) return;
         m_autoSpeed.noteAction(isRequest ? observe::AutoSpeed::Cause::request : observe::AutoSpeed::Cause::change,
                                m_clock->latest());
         if (isRequest) requestSpeed(observe::AutoSpeed::kSlowSpeed);
+    });
+    connect(&actions, &Actions::waitingForClock, this, [this] {
+        if (clusterPaused()) m_actions.say(tr("Click Run or Step to let this action finish."), {}, false);
     });
 }
 
@@ -45,7 +42,6 @@ TimeControl::~TimeControl() { release(); }
 // The app's own requests would wait forever on a paused clock, and keep it from closing. A cluster that another process
 // supervises is otherwise left as the user has set it.
 void TimeControl::release() {
-    m_worker.waitForDone();
     if (!m_clock->isShared()) return;
     if ((m_auto || m_actions.busy()) && m_requestedSpeed != 1) (void)m_cluster->apply(control::SetClockSpeed{1});
     if (m_clock->isPaused() && (m_actions.busy() || m_cluster->status().ownedHere))
@@ -54,8 +50,14 @@ void TimeControl::release() {
 
 void TimeControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
     const bool wasRewound = cluster && cluster == m_cluster;
-    cancelSteps();
-    if (!wasRewound) release();
+    if (wasRewound && m_haltedStep) finishStep({});
+    if (!wasRewound) {
+        release();
+        ++m_clusters;
+        m_pending = m_steps = 0;
+        m_stepHold.reset();
+        m_haltedStep.reset();
+    }
     m_cluster = std::move(cluster);
     m_clock = m_cluster ? m_cluster->clock() : clock::ClusterClock::realTime();
     m_horizon = clock::EventHorizon(m_clock);
@@ -64,7 +66,7 @@ void TimeControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
     const clock::ClockState state = m_clock->state();
     m_shown = {.running = state.running, .speed = state.speed};
     m_wantedRunning.reset();
-    m_requestedSpeed = state.speed;
+    if (m_pending == 0) m_requestedSpeed = state.speed;
     if (!wasRewound) m_auto = state.speed == 1;
     m_player.setLiveSpeed(state.speed, state.running);
     emit changed();
@@ -88,37 +90,36 @@ void TimeControl::refresh(const observe::History& history, bool ownRequests, int
 }
 
 void TimeControl::advanceStep(control::CaptionStep step) {
-    ++m_pending;
-    m_wantedRunning = false;
-    m_worker.start([this, cluster = m_cluster, step = std::move(step), cancellations = m_cancellations]() mutable {
-        const base::Status status = step.advance(*cluster);
-        QMetaObject::invokeMethod(
-            this,
-            [this, step, status, cancellations] {
-                if (cancellations == m_cancellations) m_haltedStep = step;
-                finishCommand(status);
-            },
-            Qt::QueuedConnection);
-    });
+    const auto halt = [this, clusters = m_clusters, rewinds = m_clock->rewinds()](const control::CaptionStep& halted,
+                                                                                  const base::Status& status) {
+        if (clusters != m_clusters) return;
+        if (!status || m_clock->rewinds() != rewinds) return finishStep(status);
+        m_haltedStep = halted;
+        emit changed();
+    };
+    m_actions.queue().start(CommandQueue::JobKind::change,
+                            [halt, cluster = m_cluster, step = std::move(step)]() mutable {
+                                const base::Status status = step.advance(*cluster);
+                                return std::bind_front(halt, step, status);
+                            });
 }
 
 void TimeControl::followStep(const observe::History& history) {
     constexpr observe::TimeNs kClientLagNs = 80'000'000;  // a client reports a response this long after its node
     if (!m_haltedStep) return;
-    if (!controlsCluster()) return cancelSteps();
     const auto state = m_haltedStep->state(*m_clock, history, stampBefore(kClientLagNs));
     if (state == control::CaptionStep::State::awaitsEvents) return;
     const control::CaptionStep step = *m_haltedStep;
     m_haltedStep.reset();
     if (state == control::CaptionStep::State::mustAdvance) return advanceStep(step);
-    m_steps.pop_front();
-    if (isStepping()) advanceStep(control::CaptionStep(m_steps.front()));
+    finishStep({});
 }
 
-void TimeControl::cancelSteps() {
-    m_steps.clear();
+void TimeControl::finishStep(const base::Status& status) {
+    --m_steps;
     m_haltedStep.reset();
-    ++m_cancellations;
+    m_stepHold.reset();
+    finishCommand(status);
 }
 
 void TimeControl::followAutoSpeed(const observe::History& history) {
@@ -143,28 +144,25 @@ bool TimeControl::needsFrequentRefresh() const {
 
 void TimeControl::send(control::Action action) {
     ++m_pending;
-    m_worker.start([this, cluster = m_cluster, action = std::move(action)] {
-        QMetaObject::invokeMethod(
-            this,
-            [this, outcome = cluster->apply(action)] {
-                finishCommand(outcome ? base::Status() : base::Status(outcome.error()));
-            },
-            Qt::QueuedConnection);
-    });
+    const auto finish = [this, clusters = m_clusters](const Actions::Outcome& outcome) {
+        if (clusters == m_clusters) finishCommand(outcome ? base::Status() : base::Status(outcome.error()));
+    };
+    CommandQueue& queue = m_actions.queue();
+    const auto apply = [finish, cluster = m_cluster, action = std::move(action)] {
+        return std::bind_front(finish, cluster->apply(action));
+    };
+    // A request slows the clock, but need not wait for that.
+    queue.addLast([&queue, apply] { queue.start(CommandQueue::JobKind::change, apply); });
 }
 
 void TimeControl::finishCommand(const base::Status& status) {
     if (--m_pending == 0) m_wantedRunning.reset();
     m_shown.running = m_clock->state().running;
-    if (!status) {
-        cancelSteps();
-        m_actions.say(say(status.error()), {}, true);
-    }
+    if (!status) m_actions.say(say(status.error()), {}, true);
     emit changed();
 }
 
 void TimeControl::setRunning(bool running) {
-    cancelSteps();
     m_wantedRunning = running;
     send(running ? control::Action(control::RunClock{}) : control::Action(control::StopClock{}));
     emit changed();
@@ -207,6 +205,10 @@ QString TimeControl::waitingText() const {
 }
 
 void TimeControl::togglePause() {
+    if (m_actions.isRewinding()) {
+        emit pauseAfterRewindRequested();
+        return m_actions.say(tr("The cluster will stay paused."), {}, false);
+    }
     if (m_cluster && !hasClock() && m_player.following())
         m_actions.say(m_clock->isShared()
                           ? tr("Only the view is paused. The cluster has to keep pace with a second cluster.")
@@ -226,17 +228,28 @@ void TimeControl::resume() {
 }
 
 void TimeControl::step(bool anyMessage) {
+    if (m_actions.isRewinding()) {
+        emit pauseAfterRewindRequested();
+        return m_actions.whenAllowed({}, true, [this, anyMessage] { queueStep(anyMessage); });
+    }
     if (!controlsCluster()) {
         const observe::TimeNs beforeNs = m_player.atNs();
         m_player.step(1, anyMessage);
         if (hasClock() && m_player.atNs() == beforeNs) m_player.follow();  // the next step is the cluster's
         return;
     }
-    constexpr int kMaxQueuedSteps = 3;  // a key that is held down must not keep the cluster stepping afterward
-    if (std::ssize(m_steps) >= kMaxQueuedSteps) return;
     emit m_actions.requested();
-    m_steps.push_back(anyMessage);
-    if (m_steps.size() == 1) advanceStep(control::CaptionStep(anyMessage));
+    m_wantedRunning = false;
+    queueStep(anyMessage);
+}
+
+void TimeControl::queueStep(bool anyMessage) {
+    ++m_steps;
+    ++m_pending;
+    m_actions.queue().add([this, anyMessage] {
+        m_stepHold = m_actions.queue().hold();
+        advanceStep(control::CaptionStep(anyMessage));
+    });
     emit changed();
 }
 

@@ -9,13 +9,12 @@
 #include "cluster/control/controller.h"
 #include "cluster/control/feed/caption_step.h"
 #include "cluster/observe/auto_speed.h"
+#include "gui/session/models/control/command_queue.h"
 
 #include <QObject>
 #include <QString>
-#include <QThreadPool>
 #include <QtQml/qqmlregistration.h>
 
-#include <deque>
 #include <memory>
 #include <optional>
 
@@ -30,6 +29,7 @@ class TimeControl : public QObject {
     QML_UNCREATABLE("belongs to the session")
     Q_PROPERTY(bool controlsCluster READ controlsCluster NOTIFY changed)
     Q_PROPERTY(bool paused READ paused NOTIFY changed)
+    Q_PROPERTY(bool stepping READ isStepping NOTIFY changed)
     Q_PROPERTY(bool showsPausedCluster READ showsPausedCluster NOTIFY changed)
     Q_PROPERTY(qreal speed READ speed NOTIFY changed)
     Q_PROPERTY(QString speedText READ speedText NOTIFY changed)
@@ -55,7 +55,7 @@ public:
     // Auto speed must see each event soon after it has happened.
     bool needsFrequentRefresh() const;
 
-    bool isStepping() const { return !m_steps.empty(); }
+    bool isStepping() const { return m_steps > 0; }
     bool hasClock() const { return m_clock->isShared() && !m_viewOnly; }
     bool controlsCluster() const;
     bool clusterPaused() const { return !m_wantedRunning.value_or(m_shown.running); }
@@ -85,6 +85,7 @@ public:
 
 signals:
     void changed();
+    void pauseAfterRewindRequested();
 
 private:
     struct Shown {
@@ -96,9 +97,10 @@ private:
     void send(control::Action action);
     void finishCommand(const base::Status& status);
     void setRunning(bool running);
+    void queueStep(bool anyMessage);
     void advanceStep(control::CaptionStep step);
     void followStep(const observe::History& history);
-    void cancelSteps();
+    void finishStep(const base::Status& status);
     void requestSpeed(double speed);
     void followAutoSpeed(const observe::History& history);
     void release();
@@ -113,12 +115,12 @@ private:
     std::optional<bool> m_wantedRunning;  // until the pending commands have finished
     double m_requestedSpeed = 1;
     int m_pending = 0;
-    std::deque<bool> m_steps;  // the Step in progress and those that follow, each true if any message ends it
-    std::optional<control::CaptionStep> m_haltedStep;  // the first of them, while the clock waits for its caption
-    int m_cancellations = 0;
+    int m_steps = 0;                                   // the Step in progress and those that are queued
+    CommandQueue::Hold m_stepHold;                     // of the Step in progress
+    std::optional<control::CaptionStep> m_haltedStep;  // that Step, while the clock waits for its caption
+    int m_clusters = 0;                                // counts them, so that a closed one's results are ignored
     bool m_auto = true, m_playbackAuto = true;
     bool m_classroomPace = false, m_autoAllowed = false, m_viewOnly = false, m_freePlay = true;
-    QThreadPool m_worker;  // its own, because other actions can block for the whole pause
 };
 
 }  // namespace raftarium::gui

@@ -37,12 +37,18 @@ Item {
                 command.trigger(event.text)
         }
     }
-    // A lesson's button shows the arrow, also while the empty Console has the focus.
+    // A clicker also works while the empty Console has the focus.
     Connections {
-        target: (root.focused as Field)?.passesRightArrow ? root.focused.Keys : null
+        target: (root.focused as Field)?.passesClickerKeys ? root.focused.Keys : null
         function onPressed(event: var) {
-            if (event.key === Qt.Key_Right && event.modifiers === Qt.NoModifier && !event.isAutoRepeat)
-                root.commands.forKey("Right")?.trigger("Right")
+            const key = {[Qt.Key_Left]: "Left", [Qt.Key_Right]: "Right", [Qt.Key_PageUp]: "PgUp",
+                         [Qt.Key_PageDown]: "PgDown", [Qt.Key_Period]: "."}[event.key]
+            const command = key && event.modifiers === Qt.NoModifier ? root.commands.forKey(key) : null
+            if (!command)
+                return
+            event.accepted = true
+            if (!event.isAutoRepeat)
+                command.trigger(key)
         }
     }
     ListModel { id: sequences }

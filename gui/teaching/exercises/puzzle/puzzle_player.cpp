@@ -169,8 +169,9 @@ void PuzzlePlayer::finishJob(const base::Status& status, exercise::Position posi
     emit opened();
 }
 
+// A move waits for the previous one. The game rejects it if it is not legal by then.
 void PuzzlePlayer::play(const QString& line) {
-    if (!ready() || m_jobs > 0) return;
+    if (!ready()) return;
     stopSolution();
     const auto move = exercise::Move::parse(line.toStdString(), m_exercise.nodesInMoves());
     if (!move) return m_session->actions()->say(say(move.error()), {}, true);

@@ -160,7 +160,8 @@ void LiveClass::refresh(const lesson::Run* run, std::size_t step, const base::Lo
         m_idBase = m_lastId;
     }
     if (!sharing()) return;
-    shareCluster(run && showsCluster(run->lesson().cluster.name) ? run->lesson().cluster.name : std::string());
+    const std::string cluster = m_session.clusterName().toStdString();
+    shareCluster(run && showsCluster(cluster) ? cluster : std::string());
     if (!run) return m_server->show({}, {});
 
     classroom::Screen screen{

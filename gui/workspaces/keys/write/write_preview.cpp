@@ -123,10 +123,15 @@ void WritePreview::startWriting() {
     m_phase = Writing;
     // The job must not keep the cluster open.
     std::weak_ptr<control::NamedClients> stageClients;
-    if (m_target->isOpenCluster()) stageClients = m_target->session()->actions()->namedClients();
+    client::Receipt receipt;
+    if (m_target->isOpenCluster()) {
+        stageClients = m_target->session()->actions()->namedClients();
+        receipt = m_target->session()->actions()->queue().holdUntilReceipt();
+    }
     onPool(
         this,
-        [plan = m_plan, servers, stageClients, progress = m_work.begin()] {
+        [plan = m_plan, servers, stageClients, receipt, progress = m_work.begin()] {
+            const client::Receipt::Scope scope(receipt);
             control::WriteResult written;
             const auto writeAll = [&] {
                 written = control::writePlan(*plan, servers, progress);
@@ -136,6 +141,7 @@ void WritePreview::startWriting() {
                 clients->showAppDuring(telemetry::OperationKind::txn, writeAll);
             else
                 (void)writeAll();
+            receipt.confirm();
             return written;
         },
         [this](const control::WriteResult& result) {
