@@ -164,13 +164,11 @@ struct LocalCluster::Performer {
     }
 
 private:
-    // A node batches its events for a few milliseconds, but sends them before it answers a control call. Without this,
-    // nobody would see what it did with the previous command.
+    // Without this, nobody would see what a node did with the previous command.
     void flushEvents(const std::string& name) const {
         if (!on.clock()->isShared() || on.clock()->isRewinding()) return;
         for (const NodeEntry& node : on.m_calls.listening())
-            if (name == "*" || name == node.spec.name)
-                if (const auto control = on.m_calls.controlOf(node)) (void)(*control)->state();
+            if (name == "*" || name == node.spec.name) on.m_settings.flushEventsOf(node.spec.name);
     }
     // Starting a node after the cluster was stopped starts a new supervisor.
     template <typename Start>

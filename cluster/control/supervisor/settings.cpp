@@ -150,6 +150,15 @@ bool Settings::sendInitial(std::size_t index, const NodeEntry& node) {
     return true;
 }
 
+void Settings::flushEventsOf(const std::string& node) const {
+    std::shared_ptr<client::ControlClient> control;
+    {
+        const MutexLock lock(m_mutex);
+        if (const auto sent = m_sent.find(node); sent != m_sent.end()) control = sent->second.control;
+    }
+    if (control) (void)control->state();
+}
+
 std::uint64_t Settings::version() const {
     const MutexLock lock(m_mutex);
     return m_version;
@@ -185,11 +194,15 @@ base::Status Settings::sendInOrder(const NodeEntry& node) {
         disk = diskNow(sent, node);
         knowsDisk = disk == (sent.knowsStarts == node.starts ? sent.knows : observe::DiskFaults());
     }
-    const auto control = m_access.control("unix:" + node.spec.adminSocket);
+    const std::shared_ptr control = m_access.control("unix:" + node.spec.adminSocket);
     if (!links.empty())
         if (auto set = control->setLinkFaults(links); !set) return set.error();
     if (!capabilitiesOf(node.spec.engine).liveSettings) return {};
     if (auto set = control->setPace(paceSettings(spec)); !set) return set.error();
+    {
+        const MutexLock lock(m_mutex);
+        m_sent[node.spec.name].control = control;
+    }
     if (knowsDisk) return {};
     if (auto set = control->setDiskFaults(disk); !set) return set.error();
     const MutexLock lock(m_mutex);

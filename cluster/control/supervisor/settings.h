@@ -41,6 +41,10 @@ public:
 
     bool isBehind() const;  // a node has started or resumed, and does not have its settings yet
 
+    // A node batches its events for a few milliseconds, but sends them before it answers a control call. This makes
+    // such a call, over the connection that brought the node its settings.
+    void flushEventsOf(const std::string& node) const;
+
     void reset();                        // forgets all faults; no node may be running
     std::vector<Action> faultActions();  // these inject the present faults again
 
@@ -59,6 +63,7 @@ private:
         std::uint64_t diskStarts = 0;  // NodeEntry::starts when `disk` was set
         observe::DiskFaults knows;     // the disk faults that the process has received
         std::uint64_t knowsStarts = 0;
+        std::shared_ptr<client::ControlClient> control;
     };
 
     void run();
