@@ -31,9 +31,13 @@ CommandGroup {
                 {title: qsTr("Duplicate the selected message"), run: () => scene.resolve("duplicate")}]
     }
     function openMenu() {
-        if (canResolve && (messageIsLatest || !node) && messageActions().length > 0)
+        // The card gets its buttons only once the receiver has reported the message. The node's menu must not open in
+        // the meantime, because Kill is where Drop would be.
+        const meansMessage = (messageIsLatest || !node)
+            && (canResolve || Array.from(scene.messages()).some(message => message.checked))
+        if (meansMessage && (canResolve || session.time.showsPausedCluster) && messageActions().length > 0)
             menus.openMessageMenu(messageActions())
-        else if (!node)
+        else if (meansMessage || !node)
             say(qsTr("Select a node or a waiting message first."))
         else if (!scene.pick(scene.centreOf(node).x, scene.centreOf(node).y))  // as the answer to a question
             menus.openNodeMenu(node)

@@ -57,11 +57,11 @@ private:
 
 bool isIdle(gui::Session& session) { return session.actions()->queue().isIdle() && !session.rewind()->busy(); }
 
-QStringList errorsIn(const QSignalSpy& toasts) {
+QString errorsIn(const QSignalSpy& toasts) {
     QStringList errors;
     for (const QList<QVariant>& toast : toasts)
         if (toast.at(2).toBool()) errors << toast.at(0).toString();
-    return errors;
+    return errors.join('\n');
 }
 
 // Returns what the nodes and the supervisor say that they have received, in the order of the cluster's clock.
@@ -188,7 +188,7 @@ private slots:
         Presser presser(session, rng);
         for (int count = 0; count < 30; ++count) presser.pressOne();
         AWAIT(stalls.state() == QProcess::NotRunning && isIdle(session));
-        QCOMPARE(errorsIn(toasts), QStringList());
+        QCOMPARE(errorsIn(toasts), "");
         QTRY_COMPARE_WITH_TIMEOUT(receivedSince(session, beginNs).join('\n'), presser.expected().join('\n'),
                                   gui::kWithinMs / 4);
     }
@@ -234,7 +234,7 @@ private slots:
         QCOMPARE(receivedSince(session, momentNs + base::kMicrosecond / 2).first(), "1 at " + leader);
         AWAIT(session.summary()->stoppedNodes() == 1);
         QVERIFY(session.time()->clock()->isPaused() && session.player()->following());
-        QCOMPARE(errorsIn(toasts), QStringList());
+        QCOMPARE(errorsIn(toasts), "");
     }
 
     void aWaitingCommandHoldsUpNoOther() {
