@@ -92,6 +92,8 @@ Session::~Session() { endCommands(); }
 void Session::endCommands() {
     m_rewind.work()->cancel();
     m_clients.cancelAll();
+    // The queue waits for a fork, which may be waiting for a membership change, and so for the clock.
+    if (m_actions.busy() && m_cluster && m_cluster->clock()->isPaused()) (void)m_cluster->apply(control::RunClock{});
     m_actions.queue().clear();
 }
 

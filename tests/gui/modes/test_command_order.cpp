@@ -267,6 +267,14 @@ private slots:
         session.actions()->fork();
         user.run("pause");
         AWAIT(!session.actions()->copyName().isEmpty());
+
+        QVERIFY(startFast(user, {"--nodes", "3"}));
+        user.run("pause");
+        user.session().actions()->addNode(true);
+        user.session().actions()->fork();
+        AWAIT(user.session().actions()->queue().isIdle());
+        user.quit();
+        QVERIFY(!control::joinCluster("fast").ok());
     }
 
     // The queue would also go on without a receipt, but only after its time limit.
