@@ -210,6 +210,7 @@ private slots:
             "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm}\n"
             "  - {task: Write, hints: [Use the load], solution: [at n1 fill a/ 5 1], wait: revision > 3, say: Done}\n");
         QVERIFY(reaches(LessonPlayer::Task));
+        QTRY_VERIFY_WITH_TIMEOUT(m_session->actions()->queue().isIdle(), kWithinMs);  // the load then starts at once
         m_session->load()->start();
         QVERIFY(m_session->load()->running());
         QVERIFY(reaches(LessonPlayer::Reading));

@@ -367,7 +367,9 @@ private slots:
         QVERIFY(startFast(user));
         user.session().time()->togglePause();
         user.session().clients()->send(gui::StageClients::Write, {});
+        AWAIT_CARD("Alice", "write x = 1 | waiting");
         QVERIFY(clockOf(user).isPaused());
+        QCOMPARE_GE(user.session().view().clients.front().sentNs, clockOf(user).state().clusterNs);
     }
 
     void autoSpeedSlowsDownOnlyForTheWindowsActions() {
