@@ -127,9 +127,11 @@ private slots:
         const auto clients = user.session().actions()->namedClients();
         QVERIFY(user.click("barWrite"));
         AWAIT_CARD("Alice", "x = 1 | done");
+        while (!user.session().actions()->queue().isIdle()) QCoreApplication::processEvents();  // Auto speed uses it
         user.session().clients()->send(gui::StageClients::Write);
         const QDeadlineTimer deadline(gui::kWithinMs);
         while (clients->statusOf("Alice").value().revision != 3 && !deadline.hasExpired()) QThread::msleep(1);
+        QCOMPARE(clients->statusOf("Alice").value().revision, 3);
         user.session().clients()->send(gui::StageClients::Write);
         AWAIT_CARD("Alice", "x = 3 | done");
     }
