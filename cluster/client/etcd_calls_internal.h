@@ -8,6 +8,7 @@
 #include "cluster/client/channels_internal.h"
 #include "cluster/client/etcd_types.h"
 #include "cluster/client/receipt_call_internal.h"
+#include "cluster/client/request_turn.h"
 #include "cluster/telemetry/app_watch.h"
 
 #include <grpcpp/client_context.h>
@@ -99,6 +100,9 @@ base::Result<Response> callEtcd(Endpoints& endpoints, const ClientOptions& optio
         if (!endpoint.ok()) return first ? endpoint.error() : last;
         Response response;
         const auto stub = Service::NewStub((*endpoint)->channel);
+        const Receipt receipt = Receipt::current();
+        std::optional<RequestTurn> turn;
+        if (receipt.isAwaited() && needsLeader(request)) turn.emplace((*endpoint)->target);
         const auto send = [&] {
             return endpoints.session().run(
                 (*endpoint)->channel, tries.timeoutMs(),
@@ -109,9 +113,12 @@ base::Result<Response> callEtcd(Endpoints& endpoints, const ClientOptions& optio
                         context.AddMetadata(telemetry::kRequestKeyMetadata, std::to_string(options.requestKey));
                     if (options.onSend) options.onSend();
                     const std::stop_callback cancel(options.stop, [&context] { context.TryCancel(); });
-                    if (const Receipt receipt = Receipt::current(); receipt.isAwaited() && needsLeader(request))
-                        return callWithReceipt((*endpoint)->channel, context, request, response, receipt);
-                    return (*stub.*method)(&context, request, &response);
+                    if (!turn) return (*stub.*method)(&context, request, &response);
+                    turn->await(clock, options.stop);
+                    return callWithReceipt((*endpoint)->channel, context, request, response, Receipt::awaited([&] {
+                                               turn->pass();
+                                               receipt.confirm();
+                                           }));
                 },
                 kAnybodyMayAsk<Request>, &stopped, clock);
         };

@@ -122,7 +122,7 @@ grpc::Status Session::authenticate(const std::shared_ptr<grpc::Channel>& channel
     request.set_name(m_user);
     request.set_password(m_password);
     etcdserverpb::AuthenticateResponse answer;
-    // A login waits for a quorum, so its receipt has to count for the request that follows it.
+    // A login waits for a quorum, so its receipt has to count for the request that follows it (see RequestTurn).
     const Receipt receipt = Receipt::current();
     const grpc::Status status = receipt.isAwaited()
                                     ? callWithReceipt(channel, context, request, answer, receipt)
