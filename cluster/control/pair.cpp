@@ -3,11 +3,8 @@
 
 #include "cluster/control/pair.h"
 
-#include "cluster/client/receipt.h"
 #include "cluster/control/action/action_needs.h"
 #include "cluster/control/spec/paths.h"
-
-#include <future>
 
 namespace raftarium::control {
 
@@ -20,22 +17,8 @@ bool isForBoth(const Action& action) {
 
 base::Result<ActionOutcome> applyToBoth(Cluster& first, Cluster& second, const Action& action) {
     if (!isForBoth(action)) return first.apply(action);
-    // The action has taken effect once it has in both clusters.
-    const client::Receipt both = client::Receipt::current();
-    const client::Receipt ofSecond = both.isAwaited() ? client::Receipt::awaited() : client::Receipt();
-    auto other = std::async(std::launch::async, [&] {
-        const client::Receipt::Scope scope(ofSecond);
-        auto outcome = second.apply(action);
-        ofSecond.confirm();
-        return outcome;
-    });
-    const auto confirmBoth = [&] {
-        ofSecond.await(*second.clock());
-        both.confirm();
-    };
-    const client::Receipt::Scope scope(both.isAwaited() ? client::Receipt::awaited(confirmBoth) : client::Receipt());
-    auto outcome = first.apply(action);
-    const auto theirs = other.get();
+    const auto [outcome, theirs] =
+        runOnBoth([&] { return first.apply(action); }, [&] { return second.apply(action); }, *second.clock());
     if (!outcome || theirs) return outcome;
     return base::sayError(
         theirs.error().code,

@@ -7,6 +7,7 @@
 #include "cluster/client/receipt.h"
 #include "cluster/control/action/action_needs.h"
 #include "cluster/control/action/timer_actions.h"
+#include "cluster/control/pair.h"
 #include "cluster/control/start_cluster.h"
 #include "cluster/control/why_not.h"
 #include "cluster/lesson/action_kinds.h"
@@ -16,7 +17,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <future>
 #include <random>
 #include <utility>
 
@@ -193,9 +193,9 @@ base::Result<control::ClientResponse> CommandExecutor::play(const PlaySchedule& 
 
 CommandResult executeOnBoth(const Command& command, CommandExecutor& first, CommandExecutor* beside) {
     if (beside == nullptr) return first.execute(command);
-    auto pending = std::async(std::launch::async, [&] { return beside->execute(command); });
-    CommandResult result = first.execute(command);
-    CommandResult other = pending.get();
+    const auto [result, other] =
+        control::runOnBoth([&] { return first.execute(command); }, [&] { return beside->execute(command); },
+                           *clock::ClusterClock::realTime());
     const bool asExpected = result.status.ok() != command.refused;
     return asExpected && other.status.ok() != result.status.ok() ? other : result;
 }
