@@ -265,10 +265,12 @@ base::Result<ClusterLock> createTemporaryCluster(const CreateOptions& options) {
     return std::move(*marker);
 }
 
-void deleteAbandonedClusters() {
-    for (const std::string& name : clusterNames())
-        if (const auto marker = ClusterLock::acquire(temporaryMarkerOf(clusterDirectory(name))))
-            (void)destroyCluster(name);
+std::optional<base::Error> deleteAbandonedClusters(const std::string& name) {
+    std::optional<base::Error> error;
+    for (const std::string& each : clusterNames())
+        if (const auto marker = ClusterLock::acquire(temporaryMarkerOf(clusterDirectory(each))))
+            if (const base::Status deleted = destroyCluster(each); !deleted && each == name) error = deleted.error();
+    return error;
 }
 
 base::Result<std::vector<ClusterStatus>> listClusters() {

@@ -8,6 +8,7 @@
 #include "cluster/control/controller.h"
 #include "cluster/control/supervisor/cluster_lock.h"
 
+#include <optional>
 #include <string>
 
 namespace raftarium::control {
@@ -16,6 +17,7 @@ base::Result<ClusterLock> markTemporary(const std::string& clusterDirectory);
 // Like createCluster(), but the cluster never exists without its marker.
 base::Result<ClusterLock> createTemporaryCluster(const CreateOptions& options);
 // Deletes the temporary clusters whose markers are not locked. One that is still running is left for the next call.
-void deleteAbandonedClusters();
+// Returns the error for the cluster `name`, if that one could not be deleted.
+std::optional<base::Error> deleteAbandonedClusters(const std::string& name = {});
 
 }  // namespace raftarium::control

@@ -6,6 +6,7 @@
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/temporary_marker.h"
 #include "cluster/control/temporary_cluster.h"
+#include "gui/session/models/text/say.h"
 
 #include <utility>
 
@@ -82,8 +83,11 @@ void LessonCluster::endVisit() {
     if (!std::exchange(m_hasCluster, false)) return;
     removeBeside();
     killNodesOf(&m_visit.session);
-    m_visit.close();  // this releases the cluster and its marker
-    control::deleteAbandonedClusters();
+    const std::string name = m_visit.link.request().name;
+    const bool isIdle = m_visit.session.controllable() && !m_visit.session.actions()->busy();
+    m_visit.close();  // this releases the cluster and its marker, unless a request is still ending
+    if (const auto error = control::deleteAbandonedClusters(name); error && isIdle)
+        m_content.session()->actions()->say(say(*error), {}, true);
 }
 
 void LessonCluster::open(control::CreateOptions cluster, bool rewindable) {
