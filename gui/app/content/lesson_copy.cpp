@@ -27,7 +27,7 @@ LessonCopy::LessonCopy(LessonPlayer& lessons, WindowContent& content)
             return CommandQueue::Command();
         };
         CommandQueue& queue = m_session.actions()->queue();
-        queue.addFirst([&queue, release] { queue.start(CommandQueue::JobKind::change, release); });
+        queue.addFirst(queue.starting(CommandQueue::JobKind::change, release));
     };
     connect(&m_link, &ClusterLink::opened, this, releaseTimers);
     connect(m_session.rewind(), &RewindControl::aboutToAct, this, releaseTimers);

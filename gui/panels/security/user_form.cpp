@@ -4,12 +4,12 @@
 #include "gui/panels/security/user_form.h"
 
 #include "cluster/client/etcd_client.h"
-#include "gui/session/models/on_pool.h"
 #include "gui/session/models/text/say.h"
 
 #include <QStringList>
 
 #include <algorithm>
+#include <functional>
 
 namespace raftarium::gui {
 
@@ -82,16 +82,19 @@ void UserForm::perform() {
     client::ClientOptions options;
     options.endpoints = to.endpoints;
     options.credentials = to.credentials;
-    onPool(
-        this, [options, act = value()] { return gui::perform(*client::UsersClient::create(options), act); },
-        [this](const base::Status& status) {
-            m_busy = false;
-            emit changed();
-            if (status)
-                emit done();
-            else
-                emit failed(gui::say(status.error()));
-        });
+    const auto finish = [form = QPointer(this)](const base::Status& status) {
+        if (!form) return;
+        form->m_busy = false;
+        emit form->changed();
+        if (status)
+            emit form->done();
+        else
+            emit form->failed(gui::say(status.error()));
+    };
+    CommandQueue& queue = m_session->actions()->queue();
+    queue.add(queue.starting(CommandQueue::JobKind::request, [finish, options, act = value()] {
+        return std::bind_front(finish, gui::perform(*client::UsersClient::create(options), act));
+    }));
 }
 
 }  // namespace raftarium::gui

@@ -124,6 +124,22 @@ bool WatchModel::start(const QByteArray& key, int kind, const QByteArray& end, q
     watch.key = from.empty() ? kNoEnd : from;
     if (kind == Prefix) watch.rangeEnd = client::prefixEnd(from);
     if (kind == Range) watch.rangeEnd = to.empty() ? kNoEnd : to;
+    const auto start = [model = QPointer(this), pending = std::make_shared<Own>(std::move(watch)), fromRevision] {
+        if (model) model->open(std::move(*pending), fromRevision);
+    };
+    if (m_queue)
+        m_queue->add(start);
+    else
+        start();
+    return true;
+}
+
+void WatchModel::open(Own watch, qint64 fromRevision) {
+    if (!m_api || !m_api->reachable()) {
+        m_error = tr("There is no running cluster to watch.");
+        return emit stateChanged();
+    }
+    const client::Receipt::Scope scope(m_queue ? m_queue->holdUntilReceipt() : client::Receipt());
     watch.endpoints = m_api->endpoints();
     client::WatchOptions options;
     options.rangeEnd = watch.rangeEnd;
@@ -146,7 +162,6 @@ bool WatchModel::start(const QByteArray& key, int kind, const QByteArray& end, q
         });
     m_watches.push_back(std::move(watch));
     emit stateChanged();
-    return true;
 }
 
 void WatchModel::erase(std::int64_t id) {

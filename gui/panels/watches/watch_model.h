@@ -7,6 +7,7 @@
 #include "cluster/client/etcd_client.h"
 #include "cluster/observe/store_events.h"
 #include "gui/session/models/cluster_api.h"
+#include "gui/session/models/control/command_queue.h"
 
 #include <QAbstractListModel>
 #include <QPointer>
@@ -83,6 +84,7 @@ public:
     ClusterApi* api() const { return m_api; }
     // A running watch goes on at the members it was made with, until none of them is left.
     void setApi(ClusterApi* api);
+    void setQueue(CommandQueue* queue) { m_queue = queue; }  // without one, a watch starts at once
     bool active() const { return !m_watches.empty(); }
     bool connecting() const;
     QString error() const { return m_error; }
@@ -117,7 +119,10 @@ private:
     void followEndpoints();
     void erase(std::int64_t id);
 
+    void open(Own watch, qint64 fromRevision);
+
     QPointer<ClusterApi> m_api;
+    QPointer<CommandQueue> m_queue;
     std::vector<Own> m_watches;
     QString m_error, m_serverText;
     std::int64_t m_oldest = 0;

@@ -57,6 +57,7 @@ WatchView::WatchView(QObject* parent) : PlayheadFollower(parent) {
 
 void WatchView::opened(Session* session) {
     m_own.setApi(session ? session->api() : nullptr);
+    m_own.setQueue(session ? &session->actions()->queue() : nullptr);
     const QString cluster = session ? session->clusterName() : QString();
     if (cluster == m_cluster) return;
     m_cluster = cluster;

@@ -100,7 +100,7 @@ void BranchControl::runInBackground(std::function<base::Status(control::Cluster&
         };
     };
     CommandQueue& queue = m_actions.queue();
-    queue.add([&queue, job] { queue.start(CommandQueue::JobKind::change, job); });
+    queue.add(queue.starting(CommandQueue::JobKind::change, job));
 }
 
 }  // namespace raftarium::gui

@@ -88,6 +88,10 @@ void CommandQueue::start(JobKind kind, Job job) {
     });
 }
 
+CommandQueue::Command CommandQueue::starting(JobKind kind, Job job) {
+    return [this, kind, job = std::move(job)] { start(kind, job); };
+}
+
 void CommandQueue::clear() {
     const std::deque<Command> dropped = std::exchange(m_waiting, {});
     if (m_addedByCommand) m_addedByCommand = 0;

@@ -30,7 +30,7 @@ public:
     using Job = std::function<Command()>;   // runs on a thread of its own; its result, if any, runs on the GUI thread
     using Hold = std::shared_ptr<void>;     // no command starts while a Hold exists
     enum class JobKind : std::uint8_t {
-        change,             // takes effect when it finishes, which never depends on the cluster clock
+        change,             // takes effect when it finishes, or with a receipt if it has to wait behind a request
         request,            // takes effect with its receipt, and may wait for the clock after that
         cancelableRequest,  // likewise, but its owner cancels it before clear()
         unordered,          // delays no command
@@ -50,6 +50,8 @@ public:
     void start(JobKind kind, Job job);
     [[nodiscard]] Hold hold();
     [[nodiscard]] client::Receipt holdUntilReceipt();
+
+    Command starting(JobKind kind, Job job);  // returns a command that does nothing but start the job
 
     // Drops the waiting commands, and waits for all jobs except plain requests, because they keep the cluster open.
     void clear();
