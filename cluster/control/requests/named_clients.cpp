@@ -76,10 +76,7 @@ base::Result<ClientResponse> NamedClients::sendAndReport(const ClientRequest& re
         options.requestKey = static_cast<std::uint64_t>(ticket.sentNs);
     // Streams do not call onSend.
     std::atomic<bool> maybeSent = wasSent || request.is<requests::Renew, requests::Save>();
-    options.onSend = [&maybeSent, next = options.onSend] {
-        maybeSent = true;
-        next();
-    };
+    options.onSend = [&maybeSent] { maybeSent = true; };
     auto response = sendRequest(request, options, directory);
     if (options.stop.stop_requested()) return response;  // the client has moved on, or has been removed
     m_reporter.update(ticket, [&](telemetry::ClientStatus& client) {
@@ -114,8 +111,7 @@ void NamedClients::lock(const std::string& client, const std::string& node, std:
 }
 
 NamedClients::Continuation NamedClients::resume(const telemetry::ClientStatus& status, std::int64_t timeoutMs,
-                                                const std::optional<ClientRequest>& known,
-                                                const std::function<void()>& onSend) {
+                                                const std::optional<ClientRequest>& known) {
     using telemetry::ClientPhase;
     using telemetry::ClientVerb;
     const ClientReporter::Ticket ticket = m_reporter.resume(status);
@@ -127,7 +123,7 @@ NamedClients::Continuation NamedClients::resume(const telemetry::ClientStatus& s
                            ? status.error.empty()
                            : status.verb == ClientVerb::lock && status.phase != ClientPhase::rejected;
     if (status.phase != ClientPhase::waiting && !lasts) return {};
-    return [this, status, ticket, timeoutMs, known, onSend](const std::stop_token& stop) {
+    return [this, status, ticket, timeoutMs, known](const std::stop_token& stop) {
         const ClusterStatus cluster = m_cluster->status();
         const auto node = std::ranges::find(cluster.spec.nodes, status.node, &NodeSpec::id);
         const std::optional<ClientRequest> request = known ? known : requestOf(status);
@@ -146,7 +142,6 @@ NamedClients::Continuation NamedClients::resume(const telemetry::ClientStatus& s
             m_watches.create(*watch, std::move(options), ticket);
             return receipt.await(*m_cluster->clock(), stop);
         }
-        options.onSend = onSend;
         const std::int64_t waitedMs = (options.clock->monotonicNow() - status.sentNs) / base::kMillisecond;
         options.requestTimeoutMs = std::max<std::int64_t>(timeoutMs - waitedMs, 1);
         (void)sendAndReport(*request, std::move(options), ticket, cluster.spec.directory,

@@ -26,10 +26,9 @@ public:
     // lock, and blocks as send() and lock() do. It is empty if the client has nothing left to do. A client whose
     // node is not a member is reported as disconnected.
     using Continuation = std::function<void(const std::stop_token&)>;
-    // `known` is the client's request, for a caller that still has it. `onSend` is called when it leaves again.
-    Continuation resume(
-        const telemetry::ClientStatus& status, std::int64_t timeoutMs, const std::optional<ClientRequest>& known = {},
-        const std::function<void()>& onSend = [] {});
+    // `known` is the client's request, for a caller that still has it.
+    Continuation resume(const telemetry::ClientStatus& status, std::int64_t timeoutMs,
+                        const std::optional<ClientRequest>& known = {});
     // Applies any action. If it is a simple request (see requestOf), a client is shown for it. In free play, the app
     // itself is shown as the client of any other action that writes to the log.
     base::Result<ActionOutcome> apply(const Action& action);

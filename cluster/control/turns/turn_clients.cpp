@@ -3,11 +3,11 @@
 
 #include "cluster/control/turns/turn_clients.h"
 
+#include "cluster/client/receipt.h"
 #include "cluster/control/supervisor/local_cluster.h"
 #include "cluster/control/why_not.h"
 
 #include <algorithm>
-#include <atomic>
 #include <chrono>
 
 namespace raftarium::control {
@@ -107,15 +107,18 @@ base::Status TurnClients::resume(const std::vector<TurnClient>& clients) {
             const std::lock_guard lock(m_mutex);
             m_clients[client.status.name] = client;
         }
-        const auto isSent = std::make_shared<std::atomic<bool>>(false);
         // A watch continues after its last event, which only its status knows.
-        auto continuation =
-            m_named.resume(client.status, turn_clients::kRequestTimeoutMs,
-                           watches ? std::nullopt : std::optional(client.request), [isSent] { *isSent = true; });
+        auto continuation = m_named.resume(client.status, turn_clients::kRequestTimeoutMs,
+                                           watches ? std::nullopt : std::optional(client.request));
         if (!continuation) continue;
-        m_threads.emplace_back(std::move(continuation));
+        const client::Receipt receipt = client::Receipt::awaited();
+        m_threads.emplace_back([receipt, continuation = std::move(continuation)](const std::stop_token& stop) {
+            const client::Receipt::Scope scope(receipt);
+            continuation(stop);
+        });
         const base::Status resumed = await([&]() -> base::Result<bool> {
-            return *isSent || statusOf(client.status.name).phase != telemetry::ClientPhase::waiting;
+            return (!watches && !receipt.isAwaited()) ||
+                   statusOf(client.status.name).phase != telemetry::ClientPhase::waiting;
         });
         if (!resumed) return resumed;
     }
