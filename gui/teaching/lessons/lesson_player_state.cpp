@@ -77,8 +77,9 @@ void LessonPlayer::enter(State entered) {
     m_playback.skipPromptNs.reset();
     m_playback.busySinceNs = nowNs;
     m_playback.queue.stopReading();
-    // A queued Next only ever passes a caption. It never passes a question, a task or an error.
-    if (entered != Running && entered != Reading) m_playback.queue.clear();
+    // A queued Next only ever passes a caption. It never passes a question, its verdict, a task or an error.
+    const bool isCaption = entered == Reading && m_runner->run().currentAnswer() == nullptr;
+    if (entered != Running && !isCaption) m_playback.queue.clear();
     if (entered == Reading) {
         const QString text = currentCaption().text;
         // A sheet has shown its caption since the start of the step.
