@@ -7,6 +7,7 @@
 #include "cluster/storage/files/posix_file_system.h"
 #include "cluster/storage/wal/wal.h"
 #include "gui/app/window/frame_stats.h"
+#include "gui/session/models/on_pool.h"
 #include "gui/session/models/time/frame_pacing.h"
 #include "tests/gui/session_window.h"
 #include "tests/observe/synthetic_cluster.h"
@@ -17,6 +18,8 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 #include <QQuickItem>
+#include <QSemaphore>
+#include <QSignalSpy>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTimer>
@@ -66,14 +69,11 @@ void TestFrames::asOftenAsNeeded() {
     QVERIFY(window.window());
     QVERIFY(QTest::qWaitForWindowExposed(window.window()));
     QTRY_VERIFY_WITH_TIMEOUT(!session.summary()->leaderName().isEmpty(), 60'000);
-    QTest::qWait(1000);
 
-    // Heartbeats every 100 ms that take 2 ms: nobody can follow them.
-    // Ten times a second something is drawn, in two frames where a layout follows a text. The screen would take 180.
-    const int idle = framesIn(window, 3);
-    QVERIFY2(idle > 0 && idle <= 72, qPrintable(QString::number(idle)));
-    // It is 0 for a moment whenever a view has requested a frame.
-    QTRY_VERIFY_WITH_TIMEOUT(session.frameWaitMs() > 0, 60'000);
+    // Heartbeats every 100 ms that take 2 ms: nobody can follow them, so frames come at the slowest pace.
+    QTRY_COMPARE_WITH_TIMEOUT(session.frameWaitMs(), currentFramePacing().calmMs, 60'000);
+    QSignalSpy frames(window.window(), &QQuickWindow::frameSwapped);
+    QTRY_VERIFY_WITH_TIMEOUT(frames.count() >= 3, 60'000);
 
     session.player()->pause();
     QTest::qWait(500);
@@ -94,8 +94,7 @@ void TestFrames::asOftenAsNeeded() {
     QTRY_VERIFY_WITH_TIMEOUT(session.frameWaitMs() > 0, 60'000);
 }
 
-// 60 MB of a write-ahead log, a hundred and twenty thousand records, are read beside the frames. Fifty milliseconds of
-// a processor are the most that one may cost; on a machine that does other things, too, all takes longer.
+// A 60 MB write-ahead log is read on the pool. While the pool is occupied, the window draws, and lists no record.
 void TestFrames::aLargeLogStopsNoFrame() {
     const QTemporaryDir folder;
     QVERIFY(folder.isValid());
@@ -118,20 +117,21 @@ void TestFrames::aLargeLogStopsNoFrame() {
     QVERIFY(window.window());
     QVERIFY(QTest::qWaitForWindowExposed(window.window()));
     window.window()->setProperty("workspace", "wal");
-    QTest::qWait(500);  // what is made once is not what is measured
-    const FrameStats stats(window.window());
+    const auto gate = std::make_shared<QSemaphore>();
+    QSemaphoreReleaser occupied(*gate, backgroundPool()->maxThreadCount());
+    for (int thread = 0; thread < backgroundPool()->maxThreadCount(); ++thread)
+        backgroundPool()->start([gate] { gate->acquire(); });
     session.startOffline(QStringLiteral("member"), {folder.path()});
     session.selection()->openWorkspace(QStringLiteral("wal"));  // instead of the post-mortem of the missing database
-    auto* const records = window.window()->findChild<QQuickItem*>(QStringLiteral("records"));
-    QVERIFY(records);
-    QTRY_VERIFY_WITH_TIMEOUT(records->property("count").toInt() > 60, 60'000);
-    for (int page = 0; page < 40; ++page) {
-        records->setProperty("contentY", records->property("contentY").toReal() + (page % 8 < 4 ? -300 : 300));
-        QTest::qWait(20);
-    }
-    const QJsonObject said = QJsonDocument::fromJson(stats.toJson()).object();
-    const double most = said[QLatin1String("gui")].toObject()[QLatin1String("max")].toDouble();
-    QVERIFY2(most > 0 && most < 150, qPrintable(QString::number(most)));
+    const auto recordCount = [&window] {
+        const auto* const records = window.window()->findChild<QQuickItem*>(QStringLiteral("records"));
+        return records == nullptr ? 0 : records->property("count").toInt();
+    };
+    const QSignalSpy frames(window.window(), &QQuickWindow::frameSwapped);
+    QTRY_VERIFY_WITH_TIMEOUT(frames.count() > 0, 60'000);
+    QCOMPARE(recordCount(), 0);
+    occupied = {};
+    QTRY_VERIFY_WITH_TIMEOUT(recordCount() > 60, 60'000);
 }
 
 RAFTARIUM_TEST_CLASS(TestFrames)
