@@ -8,6 +8,7 @@
 #include "cluster/base/result.h"
 #include "cluster/control/action/action.h"
 #include "cluster/control/cluster_status.h"
+#include "cluster/control/event_marker.h"
 #include "cluster/control/rewind/past.h"
 #include "cluster/observe/event.h"
 
@@ -47,6 +48,9 @@ public:
     // What the supervisor reports: process changes (start, exit, pause, ...) and the actions taken, by whomever. From a
     // thread of the cluster; replaces the earlier callback. The callback may call the cluster.
     virtual void onEvent(std::function<void(observe::Event)> callback) = 0;
+    // Marks the present moment. The callback of onEvent() has had all events up to it when this returns, so that
+    // callback must not call this.
+    virtual EventMarker markEvents() { return {clock()->latest()}; }
     // The supervisor ended: somebody stopped the cluster, or, where it was joined, its supervisor is gone. From a
     // thread of the cluster.
     virtual void onEnded(std::function<void()> callback) = 0;

@@ -22,8 +22,6 @@ namespace {
 using lesson::ObservedCluster;
 using lesson::Run;
 
-// The observed state lags behind the cluster by less than this (control/feed/event_order.cpp).
-constexpr observe::TimeNs kObservationLagNs = 250 * base::kMillisecond;
 // A window that follows the attempt gets this long to notice that it has finished, before the nodes are killed.
 constexpr observe::TimeNs kFinishNoticeNs = 500 * base::kMillisecond;
 constexpr std::chrono::milliseconds kStopPollInterval{50};
@@ -62,7 +60,7 @@ base::Status prepare(const Exercise& exercise, ObservedCluster& cluster, const A
         *lesson::Command::parse(std::string("pace ") + control::paceName(exercise.cluster.pace))};
     if (auto played = play(exercise, std::move(steps), cluster, options); !played) return played;
     // Let the state catch up, or the last effects of the preparation would be attributed to the student.
-    for (const observe::TimeNs untilNs = realNs() + kObservationLagNs; realNs() < untilNs;) cluster.poll();
+    cluster.catchUp();
     return {};
 }
 
@@ -110,7 +108,10 @@ public:
             return prepared.error();
         }
         m_progress.seal.startNs = m_cluster.clock()->stamp();
-        awaitResult();
+        {
+            const std::jthread submissions([this](const std::stop_token& stop) { serveSubmissions(stop); });
+            awaitResult();
+        }
         m_progress.endNs = m_cluster.clock()->latest();
         auto grade = sealAndGrade(m_exercise, m_cluster, m_progress.seal, m_options);
         if (!grade) return grade;
@@ -123,6 +124,11 @@ public:
     }
 
 private:
+    void serveSubmissions(const std::stop_token& stop) {
+        for (; !stop.stop_requested(); std::this_thread::sleep_for(kStopPollInterval))
+            m_file.serveFlushRequests([this] { m_cluster.flushRecording(); });
+    }
+
     void report(std::vector<GoalResult> goals = {}) {
         m_progress.goals = std::move(goals);
         for (GoalResult& goal : m_progress.goals) goal.diagnostics.clear();
@@ -148,29 +154,28 @@ private:
             }))
             monitor.emplace(m_cluster.spec(), m_cluster.state(), m_cluster.clock());
         KeyRefresher keys(m_exercise);
-        clock::EventHorizon horizon(m_cluster.clock());
         announceStart(grader);
         std::size_t announced = 0, reported = 0;
+        const auto add = [&](const observe::Event& event) {
+            if (monitor) monitor->add(event);
+            if (event.atNs > startNs) grader.add(event, m_cluster.state());
+        };
         while (!isInterrupted(m_cluster, m_options)) {
             keys.poll(m_cluster, realNs());
+            m_cluster.poll(add);
             if (monitor) {
-                for (const observe::Event& event : monitor->poll(m_cluster.state())) {
+                for (const observe::Event& event : monitor->poll(m_cluster.state(), m_cluster.completeNs())) {
                     if (control::Recording* const recording = m_cluster.recording()) recording->add(event);
                     grader.add(event, m_cluster.state());
                 }
             }
-            m_cluster.poll([&](const observe::Event& event) {
-                if (monitor) monitor->add(event);
-                if (event.atNs > startNs) grader.add(event, m_cluster.state());
-            });
             for (; announced < grader.reached(); ++announced)
                 if (m_options.onReached) m_options.onReached(grader.fillIn(m_exercise.goals[announced].text));
             if (std::exchange(reported, grader.reached()) != grader.reached())
                 report(grader.results(m_cluster.state()));
-            if (grader.isFinal(horizon.stampBefore(kObservationLagNs),
-                               horizon.stampBefore(kObservationLagNs + Grader::kEvidenceDelayNs)))
-                break;
+            if (grader.isFinal(m_cluster.completeNs()) && !(monitor && monitor->isUndecided())) break;
         }
+        if (isInterrupted(m_cluster, m_options)) m_cluster.catchUp(add);
         m_progress.violation = grader.violation();
     }
 

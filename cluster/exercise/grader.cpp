@@ -115,9 +115,9 @@ std::size_t Grader::reached() const {
                                     m_reachedNs.begin());
 }
 
-bool Grader::isFinal(observe::TimeNs nowNs, observe::TimeNs evidenceNs) const {
-    if (reached() == m_exercise.goals.size()) return m_exercise.forbidden.empty() || evidenceNs >= m_reachedNs.back();
-    if (const Violation* const violation = m_forbidden.first()) return nowNs >= violation->finalNs;
+bool Grader::isFinal(observe::TimeNs completeNs) const {
+    if (reached() == m_exercise.goals.size()) return true;
+    if (const Violation* const violation = m_forbidden.first()) return completeNs >= violation->finalNs;
     return m_failure.has_value();
 }
 

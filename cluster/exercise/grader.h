@@ -38,11 +38,8 @@ public:
 
     // Returns the number of goals that were reached before any forbidden action.
     std::size_t reached() const;
-    // The evidence for a forbidden action can come this much real time later than the goal that it achieved.
-    static constexpr observe::TimeNs kEvidenceDelayNs = 500'000'000;
-    // Returns whether the result is final, given that all events up to `nowNs` have been added. `evidenceNs` is the
-    // stamp that was current kEvidenceDelayNs earlier.
-    bool isFinal(observe::TimeNs nowNs, observe::TimeNs evidenceNs) const;
+    // Returns whether the result is final, given that all events up to `completeNs` have been added.
+    bool isFinal(observe::TimeNs completeNs) const;
     // Returns the `never` condition or forbidden action that keeps further goals from counting, or an empty text.
     LocalizedText violation() const;
     // Fills in the placeholders of a text from the state at the start.

@@ -10,15 +10,15 @@
 
 #include <nlohmann/json.hpp>
 
+#include <algorithm>
 #include <sys/stat.h>
 #include <utility>
 
 namespace raftarium::exercise {
 namespace {
 
-// Installing a snapshot replaces the store's file too. Its events arrive within the first interval after the
-// replacement, and explain any replacement within the second.
-constexpr observe::TimeNs kSnapshotReportNs = 400 * base::kMillisecond, kSnapshotInstallNs = 10 * base::kSecond;
+// Installing a snapshot replaces the store's file too, and explains any replacement within this time.
+constexpr observe::TimeNs kSnapshotInstallNs = 10 * base::kSecond;
 
 // Returns the state letter from proc(5), or 'X' if the process is gone.
 char processStateOf(int pid) {
@@ -39,7 +39,7 @@ observe::Event observedAction(const control::Action& action, observe::NodeId nod
 ProcessMonitor::ProcessMonitor(const control::ClusterSpec& spec, const observe::ClusterState& start,
                                clock::ClockPtr clock)
     : m_directory(spec.directory), m_clock(std::move(clock)) {
-    (void)poll(start);
+    (void)poll(start, 0);
 }
 
 void ProcessMonitor::add(const observe::Event& event) {
@@ -51,22 +51,26 @@ void ProcessMonitor::add(const observe::Event& event) {
 }
 
 // Defragmentation copies the store into a new file.
-bool ProcessMonitor::wasDefragmented(const observe::NodeState& node, Process& process, observe::TimeNs nowNs) {
+void ProcessMonitor::checkStore(const observe::NodeState& node, Process& process) const {
     struct stat file{};
-    if (::stat((m_directory + "/" + node.name + "/member/snap/backend.lmdb").c_str(), &file) != 0) return false;
+    if (::stat((m_directory + "/" + node.name + "/member/snap/backend.lmdb").c_str(), &file) != 0) return;
     const std::uint64_t previous = std::exchange(process.storeInode, file.st_ino);
-    if (previous != 0 && previous != file.st_ino && process.storeReplacedNs == 0) {
-        process.storeReplacedNs = nowNs;
-        process.storeReplacedStampNs = m_clock->stamp();
-    }
-    if (process.storeReplacedNs == 0 || nowNs < process.storeReplacedNs + kSnapshotReportNs) return false;
-    process.storeReplacedNs = 0;
-    const auto snapshot = m_snapshotNs.find(node.id);
-    return snapshot == m_snapshotNs.end() || snapshot->second < nowNs - kSnapshotInstallNs;
+    if (previous != 0 && previous != file.st_ino && process.storeReplacedNs == 0)
+        process.storeReplacedNs = m_clock->stamp();
 }
 
-std::vector<observe::Event> ProcessMonitor::poll(const observe::ClusterState& state) {
+bool ProcessMonitor::hasInstalledSnapshot(observe::NodeId node) const {
+    const auto snapshot = m_snapshotNs.find(node);
+    return snapshot != m_snapshotNs.end() && snapshot->second >= m_clock->realNow() - kSnapshotInstallNs;
+}
+
+bool ProcessMonitor::isUndecided() const {
+    return std::ranges::any_of(m_processes, [](const auto& process) { return process.second.storeReplacedNs != 0; });
+}
+
+std::vector<observe::Event> ProcessMonitor::poll(const observe::ClusterState& state, observe::TimeNs completeNs) {
     std::vector<observe::Event> events;
+    std::erase_if(m_processes, [](const auto& process) { return processStateOf(process.first) == 'X'; });
     for (const auto& [id, node] : state.nodes) {
         const char letter = node.pid > 0 ? processStateOf(node.pid) : 'X';
         if (letter == 'X' || letter == 'Z') continue;
@@ -76,8 +80,10 @@ std::vector<observe::Event> ProcessMonitor::poll(const observe::ClusterState& st
         // A paused process runs briefly when it is killed, so only a sleeping one counts as resumed.
         if (letter == 'S' && std::exchange(process.paused, false))
             events.push_back(observedAction(control::ResumeNode{node.name}, id, m_clock->stamp()));
-        if (wasDefragmented(node, process, m_clock->realNow()))
-            events.push_back(observedAction(control::Defragment{node.name}, id, process.storeReplacedStampNs));
+        checkStore(node, process);
+        if (process.storeReplacedNs == 0 || completeNs < process.storeReplacedNs) continue;
+        const observe::TimeNs replacedNs = std::exchange(process.storeReplacedNs, 0);
+        if (!hasInstalledSnapshot(id)) events.push_back(observedAction(control::Defragment{node.name}, id, replacedNs));
     }
     return events;
 }

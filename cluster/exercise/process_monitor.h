@@ -23,18 +23,20 @@ public:
 
     // Takes every event of the cluster.
     void add(const observe::Event& event);
-    // Returns an ActionTaken event, with `by` set to kByOtherProgram, for each action since the last call.
-    std::vector<observe::Event> poll(const observe::ClusterState& state);
+    // Returns an ActionTaken event, with `by` set to kByOtherProgram, for each action since the last call. add() must
+    // have had all events up to `completeNs`.
+    std::vector<observe::Event> poll(const observe::ClusterState& state, observe::TimeNs completeNs);
+    bool isUndecided() const;  // a store has been replaced, and the events that may explain that are still to come
 
 private:
     struct Process {
         bool paused = false;
         std::uint64_t storeInode = 0;
-        observe::TimeNs storeReplacedNs = 0;  // real time; 0 unless a replacement is waiting to be reported
-        observe::TimeNs storeReplacedStampNs = 0;
+        observe::TimeNs storeReplacedNs = 0;  // 0 unless a replacement is waiting to be reported
     };
 
-    bool wasDefragmented(const observe::NodeState& node, Process& process, observe::TimeNs nowNs);
+    void checkStore(const observe::NodeState& node, Process& process) const;
+    bool hasInstalledSnapshot(observe::NodeId node) const;
 
     const std::string m_directory;
     const clock::ClockPtr m_clock;

@@ -13,9 +13,12 @@
 #include <absl/strings/escaping.h>
 #include <nlohmann/json.hpp>
 
+#include <cerrno>
 #include <chrono>
 #include <filesystem>
+#include <fstream>
 #include <thread>
+#include <unistd.h>
 
 namespace raftarium::exercise {
 namespace progress_file {
@@ -24,8 +27,9 @@ namespace {
 using nlohmann::json;
 
 constexpr std::chrono::hours kKeptFor{24};
-// Events reach the recorder within 250 ms, and it flushes every 500 ms.
-constexpr std::chrono::milliseconds kRecordedWithin{800};
+constexpr std::chrono::seconds kFlushTimeout{30};
+constexpr std::chrono::milliseconds kFlushPollInterval{10};
+constexpr char kFlushRequestPrefix[] = "flush-";
 
 std::filesystem::path attemptsDirectory() {
     return std::filesystem::path(control::clustersDirectory()).parent_path() / "attempts";
@@ -130,6 +134,29 @@ base::Status write(const std::string& directory, const Progress& progress) {
     return os::writeTextAtomically(fileIn(directory), text);
 }
 
+// A request is an empty file, which the attempt deletes once its recording has all events up to then. An attempt that
+// has finished or crashed records nothing more.
+base::Status requestFlush(const std::string& cluster) {
+    const std::filesystem::path request =
+        attemptsDirectory() / cluster / (kFlushRequestPrefix + std::to_string(::gettid()));
+    if (!std::ofstream(request)) return control::ioError("cannot create " + request.string(), errno);
+    const auto isWorking = [&cluster] {
+        const auto progress = readProgress(cluster);
+        return progress && progress->phase == Progress::Phase::working;
+    };
+    std::error_code error;
+    for (std::chrono::milliseconds left = kFlushTimeout; std::filesystem::exists(request, error) && isWorking();
+         left -= kFlushPollInterval) {
+        if (left.count() <= 0)
+            return base::sayError(
+                base::Errc::timeout,
+                {RAFTARIUM_TEXT("Course", "the exercise has not recorded its latest events for 30 seconds: try again"),
+                 {}});
+        std::this_thread::sleep_for(kFlushPollInterval);
+    }
+    return {};
+}
+
 // Unfinished attempts are kept, because recoverAttempts() needs their seals.
 void deleteOldAttempts() {
     for (const std::filesystem::path& directory : endedAttempts()) {
@@ -160,6 +187,16 @@ void ProgressFile::discard() const {
     std::filesystem::remove_all(m_directory, ignored);
 }
 
+void ProgressFile::serveFlushRequests(const std::function<void()>& flush) const {
+    std::vector<std::filesystem::path> requests;
+    std::error_code ignored;
+    for (const auto& entry : std::filesystem::directory_iterator(m_directory, ignored))
+        if (entry.path().filename().string().starts_with(progress_file::kFlushRequestPrefix))
+            requests.push_back(entry.path());
+    if (!requests.empty()) flush();
+    for (const std::filesystem::path& request : requests) std::filesystem::remove(request, ignored);
+}
+
 base::Result<Progress> readProgress(const std::string& cluster) {
     if (auto checked = control::checkClusterName(cluster); !checked)
         return base::Error{base::Errc::notFound, checked.error().text};
@@ -172,7 +209,8 @@ base::Result<Progress> readProgress(const std::string& cluster) {
 
 base::Status saveSubmission(const Progress& progress, const std::string& path) {
     if (progress.seal.startNs == 0) return base::Error{base::Errc::unavailable, "the exercise has not started yet"};
-    if (progress.phase != Progress::Phase::finished) std::this_thread::sleep_for(progress_file::kRecordedWithin);
+    if (progress.phase != Progress::Phase::finished)
+        if (auto flushed = progress_file::requestFlush(progress.cluster); !flushed) return flushed;
     return saveSealedCopy(progress.recording, progress.seal, path);
 }
 

@@ -10,6 +10,7 @@
 #include "cluster/exercise/seal.h"
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -45,6 +46,8 @@ public:
     static base::Result<ProgressFile> create(const std::string& cluster);
     base::Status write(const Progress& progress) const;
     void discard() const;
+    // If saveSubmission() is waiting in any process, this calls `flush` and then lets it go on.
+    void serveFlushRequests(const std::function<void()>& flush) const;
 
 private:
     ProgressFile(std::string directory, control::ClusterLock lock)
@@ -60,7 +63,7 @@ private:
 base::Result<Progress> readProgress(const std::string& cluster);
 
 // Writes a sealed copy of the attempt so far to `path`, replacing any file there. The attempt may belong to another
-// process, and it continues. This blocks for about a second, until the latest events have been recorded.
+// process, and it continues. This blocks until the latest events have been recorded.
 base::Status saveSubmission(const Progress& progress, const std::string& path);
 
 // Seals the recordings of attempts whose process crashed, deletes their clusters, and returns those attempts. Each one

@@ -7,6 +7,7 @@
 #include "cluster/lesson/caption_log.h"
 #include "cluster/lesson/etcd_support.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace raftarium::lesson {
@@ -91,7 +92,8 @@ HeadlessRun::~HeadlessRun() = default;
 void HeadlessRun::advance(const std::function<void(const observe::Event&)>& onEvent) {
     m_cluster->poll(onEvent);
     const observe::ClusterState* const beside = m_beside ? &m_beside->poll() : nullptr;
-    const RunTime time = now();
+    RunTime time = now();
+    if (m_beside) time.completeRealNs = std::min(time.completeRealNs, m_beside->now().completeRealNs);
     m_run.update(state(), time, beside);
     if (m_run.phase() == Run::Phase::caption) m_untrueCaption = m_run.problem();
     if (m_pauses->mayContinue(m_run, time.clusterNs)) actAsStudent();

@@ -7,6 +7,7 @@
 #include "cluster/control/start_cluster.h"
 
 #include <chrono>
+#include <latch>
 #include <utility>
 
 namespace raftarium::lesson {
@@ -36,7 +37,7 @@ base::Result<std::unique_ptr<ObservedCluster>> ObservedCluster::start(const Opti
         if (auto set = cluster->apply(control::SetClockSpeed{options.speed}); !set) return set.error();
 
     CommandExecutor& executor = self.m_executor.emplace(cluster, kRetryForMs);
-    control::LiveFeed::Observer observer;
+    control::LiveFeed::Observer observer = self.m_order.observer();
     observer.onEvents = [&self, &executor](std::vector<observe::Event> events) {
         executor.schedules().noteEvents(events);
         self.m_order.push(std::move(events));
@@ -55,6 +56,19 @@ const observe::ClusterState& ObservedCluster::poll(const std::function<void(cons
         if (each) each(event);
     }
     return m_state;
+}
+
+void ObservedCluster::catchUp(const std::function<void(const observe::Event&)>& each) {
+    const observe::TimeNs nowNs = m_clock->realNow();
+    while (m_feed && !m_stopped && m_order.taken().realNs < nowNs) poll(each);
+}
+
+void ObservedCluster::flushRecording() {
+    if (!m_feed || !m_recording) return;
+    const auto arrived = std::make_shared<std::latch>(1);
+    m_feed->catchUp([arrived] { arrived->count_down(); });
+    arrived->wait();
+    m_recording->flush();
 }
 
 base::Status ObservedCluster::finishRecording() {

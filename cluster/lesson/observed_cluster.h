@@ -35,11 +35,13 @@ public:
 
     // Processes new events, or waits briefly if there are none. `each` is called after each event has been applied.
     const observe::ClusterState& poll(const std::function<void(const observe::Event&)>& each = {});
+    void catchUp(const std::function<void(const observe::Event&)>& each = {});  // polls for all events up to now
     const observe::ClusterState& state() const { return m_state; }
     const observe::Checker& checker() const { return m_checker; }
     const clock::ClockPtr& clock() const { return m_clock; }
-    RunTime now() const { return {m_clock->realNow(), m_clock->latest()}; }
-    bool stopped() const { return m_stopped; }  // stopped externally
+    RunTime now() const { return {m_clock->realNow(), m_clock->latest(), m_order.taken().realNs}; }
+    observe::TimeNs completeNs() const { return m_order.taken().stampNs; }  // state() includes all events up to it
+    bool stopped() const { return m_stopped; }                              // stopped externally
 
     // Must not be called after end().
     CommandResult execute(const Command& command) { return m_executor->execute(command); }
@@ -48,6 +50,8 @@ public:
     control::ClusterSpec spec() const { return m_own->cluster()->status().spec; }
     control::Recording* recording() const { return m_recording.get(); }  // null if not recording
 
+    // Blocks until the file has all events up to now. Any thread may call this, until the recording is finished.
+    void flushRecording();
     // Finishes the recording and stops observing, but leaves the nodes running.
     base::Status finishRecording();
     // Finishes the recording and then stops the nodes. An error means that the recording is incomplete.
@@ -55,7 +59,7 @@ public:
 
 private:
     explicit ObservedCluster(std::unique_ptr<control::TemporaryCluster> own)
-        : m_own(std::move(own)), m_clock(m_own->cluster()->clock()), m_order(m_clock) {}
+        : m_own(std::move(own)), m_clock(m_own->cluster()->clock()) {}
 
     std::unique_ptr<control::TemporaryCluster> m_own;
     const clock::ClockPtr m_clock;

@@ -48,9 +48,10 @@ void Run::update(const observe::ClusterState& state, RunTime now, const observe:
     if (beside != nullptr) m_besideState = *beside;
     const bool wasReading = m_now.realNs < m_readUntilNs;
     m_now = now;
-    m_freshness.update(now);
+    if (std::exchange(m_needsNewState, false)) m_freshFromNs = now.realNs;
     if (m_phase == Phase::starting) startStep();
     if (!m_timeoutFromNs || wasReading) m_timeoutFromNs = timeoutClockNs();
+    if (m_phase == Phase::task) noteHint();
     if (m_phase == Phase::caption)
         checkCaption();
     else if (m_phase == Phase::waiting || m_phase == Phase::task)
@@ -61,8 +62,11 @@ bool Run::timedOut() const {
     return m_timeoutFromNs && timeoutClockNs() - *m_timeoutFromNs > current().withinMs * base::kMillisecond;
 }
 
+// What is known about etcd is inferred, so its state must also show the latest write.
 bool Run::isFresh() const {
-    return m_freshness.isFresh(m_state, m_now) && (!m_besideState || m_freshness.isFresh(*m_besideState, m_now, true));
+    const auto hasWrite = [this](const observe::ClusterState& state) { return state.revision >= m_writtenRevision; };
+    if (isAwaitingEvents()) return false;
+    return timedOut() || (m_besideState ? hasWrite(*m_besideState) : !m_lesson.usesEtcd() || hasWrite(m_state));
 }
 
 bool Run::holds(const Expression& condition) const {
@@ -101,13 +105,14 @@ void Run::openTask() {
     }
     dismissClients();
     m_taskFromNs = m_now.realNs;
+    m_briefHint.reset();
     enter(Phase::task);
 }
 
 void Run::finishTask() {
     if (!current().done) return showCaption();
     m_solving = false;
-    m_freshness.invalidate();
+    awaitEvents();
     startView();
     startCommands();
 }
@@ -210,7 +215,6 @@ void Run::next() {
     if (m_phase != Phase::caption) return;
     m_problem.clear();
     m_viewChoice.targets.clear();
-    m_freshness.reset();
     if (m_step + 1 == m_lesson.steps.size()) return enter(Phase::ended);
     ++m_step;
     enter(Phase::starting);

@@ -21,7 +21,8 @@
 #include "cluster/lesson/command_executor.h"
 #include "cluster/lesson/failure.h"
 #include "cluster/lesson/lesson.h"
-#include "cluster/lesson/state_freshness.h"
+#include "cluster/lesson/run_time.h"
+#include "cluster/observe/cluster_state.h"
 
 #include <cstdint>
 #include <deque>
@@ -59,6 +60,9 @@ public:
     void update(const observe::ClusterState& state, RunTime now, const observe::ClusterState* beside = nullptr);
     // Call this before update(), so that a caption can point at the safety checks. The checker must outlive the run.
     void setChecker(const observe::Checker& checker) { m_checker = &checker; }
+    // From now on, conditions are checked only against a state that includes everything up to the next update().
+    void awaitEvents() { m_needsNewState = true; }
+    bool isAwaitingEvents() const { return m_needsNewState || m_now.completeRealNs < m_freshFromNs; }
 
     // Returns the next command with its placeholders resolved; finishCommand() must follow. Returns nothing if no
     // command is due, one is still running, or a placeholder has no value yet ("kill {leader}" during an election).
@@ -139,6 +143,7 @@ private:
     // run_display.cpp: texts, views and answers
     LocalizedText filled(const LocalizedText& text) const;
     void setText(const LocalizedText& text, bool announcing);
+    void noteHint();
     void startView();
     void updateSelection();
     void dismissClients();
@@ -154,11 +159,17 @@ private:
     observe::ClusterState m_state;
     std::optional<observe::ClusterState> m_besideState;
     const observe::Checker* m_checker = nullptr;
-    StateFreshness m_freshness;
+    // An older state could satisfy a condition such as `calm` before a command has had any effect.
+    bool m_needsNewState = false;  // one that is complete up to the next update()
+    observe::TimeNs m_freshFromNs = 0;
+    std::int64_t m_writtenRevision = 0;  // by the latest command
     Names m_names;
     RunTime m_now;
     std::optional<observe::TimeNs> m_timeoutFromNs;  // empty if the timeout starts at the next update()
     observe::TimeNs m_taskFromNs = 0;
+    std::optional<std::size_t>
+        m_briefHint;  // the latest hint whose condition has held; it stays long enough to be read
+    observe::TimeNs m_briefHintUntilNs = 0;
     observe::TimeNs m_readUntilNs = 0;  // nothing happens before this, so that students can read the announcement
     bool m_fastForward = false, m_stopsAtAnnouncements = false, m_timeoutsUseRealTime = false;
 

@@ -76,7 +76,7 @@ void Run::finishCommand(const CommandResult& result) {
         return m_queue.clear();
     }
     m_outcome = result.caption;
-    m_freshness.expectRevision(result.revision);
+    m_writtenRevision = result.revision;
     popCommand();
 }
 
@@ -84,7 +84,7 @@ void Run::popCommand() {
     m_queue.pop_front();
     m_timeoutFromNs.reset();
     const bool conditionIsNext = !hasCommands() || m_queue.front().until() != nullptr;
-    if (conditionIsNext) m_freshness.invalidate();
+    if (conditionIsNext) awaitEvents();
     if (!hasCommands() && m_phase == Phase::executing) enter(Phase::waiting);
 }
 

@@ -96,14 +96,25 @@ bool Run::prepareTargets() {
     return !hasFacts;
 }
 
+void Run::noteHint() {
+    constexpr observe::TimeNs kReadingNs = 5 * base::kSecond;
+    const auto applies = [this](const Hint& hint) { return hint.when && hint.when->holds(m_state, m_names); };
+    const auto found = std::ranges::find_if(current().hints, applies);
+    if (found == current().hints.end()) {
+        if (m_now.realNs >= m_briefHintUntilNs) m_briefHint.reset();
+    } else if (const auto index = static_cast<std::size_t>(found - current().hints.begin()); m_briefHint != index) {
+        m_briefHint = index;
+        m_briefHintUntilNs = m_now.realNs + kReadingNs;
+    }
+}
+
 std::optional<LocalizedText> Run::hint() const {
     if (m_phase != Phase::task) return std::nullopt;
+    if (m_briefHint && !m_solving) return filled(current().hints[*m_briefHint].text);
     auto due = (m_now.realNs - m_taskFromNs) / kHintIntervalNs;
     const Hint* latest = nullptr;
-    for (const Hint& hint : current().hints) {
-        if (hint.when && !m_solving && hint.when->holds(m_state, m_names)) return filled(hint.text);
+    for (const Hint& hint : current().hints)
         if (!hint.when && due-- > 0) latest = &hint;
-    }
     return latest == nullptr ? std::nullopt : std::optional(filled(latest->text));
 }
 

@@ -11,11 +11,14 @@ namespace raftarium::lesson {
 
 struct RunTime {
     observe::TimeNs realNs = 0, clusterNs = 0;
+    observe::TimeNs completeRealNs = 0;  // the observed state includes everything that happened up to this real time
 
     RunTime() = default;
-    RunTime(observe::TimeNs real, observe::TimeNs cluster) : realNs(real), clusterNs(cluster) {}
-    // NOLINTNEXTLINE(google-explicit-constructor): one number is enough for a cluster on real time
-    RunTime(observe::TimeNs both) : realNs(both), clusterNs(both) {}
+    RunTime(observe::TimeNs real, observe::TimeNs cluster, observe::TimeNs completeReal)
+        : realNs(real), clusterNs(cluster), completeRealNs(completeReal) {}
+    // NOLINTNEXTLINE(google-explicit-constructor): one number is enough for a cluster on real time whose state does not
+    // lag
+    RunTime(observe::TimeNs both) : RunTime(both, both, both) {}
 };
 
 }  // namespace raftarium::lesson

@@ -130,7 +130,7 @@ steps:
       en: "Make {boss} the leader again."
       zh_CN: "让 {boss} 重新当上领导者。"
     hints:
-      - {en: "“Time out now” isn’t enough, because the leader’s next heartbeat ends the attempt.", zh_CN: "光选“立即超时”不够：领导者的下一次心跳一到，这次尝试就结束了。"}
+      - {when: "role(boss) == 'pre-candidate' and leader != ''", en: "“Time out now” isn’t enough, because the leader’s next heartbeat ends the attempt.", zh_CN: "光选“立即超时”不够：领导者的下一次心跳一到，这次尝试就结束了。"}
       - {when: "process(boss) != 'running'", en: "{boss} must be running to become leader. Choose “Start” or “Resume” from its menu.", zh_CN: "{boss} 要在运行才能当领导者：在它的菜单里选择“启动”或“解冻”。"}
       - {when: "in_touch < majority", en: "{boss} needs two votes. Start or resume a node, or press H to heal the links.", zh_CN: "{boss} 需要两票。请启动或解冻一个节点，或者按 H 修复链路。"}
       - {when: "leader != '' and leader != a", en: "{leader} is the leader now, not {boss}. Look under “More” in {boss}’s menu.", zh_CN: "现在的领导者是 {leader}，不是 {boss}。看看 {boss} 菜单里的“更多”。"}

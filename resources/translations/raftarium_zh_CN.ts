@@ -5919,6 +5919,10 @@
 <context>
     <name>Course</name>
     <message>
+        <source>the exercise has not recorded its latest events for 30 seconds: try again</source>
+        <translation>练习已有 30 秒没有记录下最新的事件，请重试</translation>
+    </message>
+    <message>
         <source>lesson</source>
         <translation>课程</translation>
     </message>

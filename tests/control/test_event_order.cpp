@@ -26,9 +26,10 @@ class TestEventOrder : public QObject {
 
 private slots:
     void ofSeveralMembersByTime() {
-        EventOrder order(clock::ClusterClock::realTime());
+        EventOrder order;
         order.push({at(10, 1), at(30, 1)});
         order.push({at(20, 2), at(40, 2)});
+        order.complete({40, 1});
         std::vector<observe::TimeNs> times;
         for (const Event& event : order.take(kLong)) times.push_back(event.atNs);
         QCOMPARE(times, (std::vector<observe::TimeNs>{10, 20, 30, 40}));
@@ -37,11 +38,12 @@ private slots:
 
     // An event of this moment waits for earlier ones of others; the end waits for nobody.
     void whatIsFreshWaits() {
-        EventOrder order(clock::ClusterClock::realTime());
-        const observe::TimeNs future = base::SystemClock().monotonicNow() + 3600 * base::kSecond;
-        order.push({at(future, 1)});
+        EventOrder order;
+        order.push({at(11, 1)});
         QVERIFY(order.take(std::chrono::milliseconds(0)).empty());
-        order.push({at(1, 2)});
+        order.push({at(10, 2)});
+        QVERIFY(order.take(std::chrono::milliseconds(0)).empty());
+        order.complete({10, 1});
         QCOMPARE(order.take(kLong).size(), std::size_t{1});
         std::thread other([&] { order.end(); });
         QCOMPARE(order.take(kLong).size(), std::size_t{1});
@@ -51,11 +53,12 @@ private slots:
 
     // A reader that does not read costs a bounded amount of memory, and loses no state.
     void aFullOrderLosesMessagesAndSaysSo() {
-        EventOrder order(clock::ClusterClock::realTime(), 10);
+        EventOrder order(10);
         std::vector<Event> many;
         for (int i = 0; i < 50; ++i) many.push_back({i, 1, 0, observe::MessageSent{}});
         many.push_back(at(50, 1));
         order.push(std::move(many));
+        order.complete({50, 1});
         const auto taken = order.take(kLong);
         QCOMPARE(taken.size(), std::size_t{2});
         QVERIFY(std::holds_alternative<observe::CommitAdvanced>(taken[0].kind));

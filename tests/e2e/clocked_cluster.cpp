@@ -6,6 +6,8 @@
 #include "cluster/control/start_cluster.h"
 #include "cluster/control/temporary_cluster.h"
 
+#include <latch>
+
 namespace raftarium::e2e {
 
 ClockedCluster::~ClockedCluster() {
@@ -18,9 +20,8 @@ std::string ClockedCluster::startObserved(const control::CreateOptions& options)
     if (!opened) return opened.error().text;
     cluster = std::move(*opened);
     const std::shared_ptr<control::Cluster> shared(cluster.get(), [](auto*) {});
-    m_order.emplace(cluster->clock());
-    control::LiveFeed::Observer observer;
-    observer.onEvents = [this](std::vector<observe::Event> batch) { m_order->push(std::move(batch)); };
+    m_order.emplace();
+    control::LiveFeed::Observer observer = m_order->observer();
     m_feed.emplace(shared, observer);
     m_clients.emplace(shared);
 
@@ -71,11 +72,14 @@ bool ClockedCluster::await(const std::function<bool()>& condition) {
     });
 }
 
-// Events are in the order of time, so all earlier ones have arrived once this one has.
+// Asking the nodes can make them report more, which the second round takes in.
 bool ClockedCluster::awaitAllEvents() {
-    const observe::TimeNs markNs = cluster->clock()->stamp();
-    m_order->push({{markNs, 0, 0, observe::ClockChanged{}}});
-    return await([&] { return !events.empty() && events.back().atNs >= markNs; });
+    for (int round = 0; round < 2; ++round) {
+        const auto arrived = std::make_shared<std::latch>(1);
+        m_feed->catchUp([arrived] { arrived->count_down(); });
+        arrived->wait();
+    }
+    return await([] { return true; });
 }
 
 bool ClockedCluster::stepUntil(const std::function<bool()>& condition, control::StepClock step) {

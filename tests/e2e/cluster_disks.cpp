@@ -19,9 +19,8 @@ private slots:
         VERIFY_EMPTY(m_fixture->start(3));
         auto joined = control::joinCluster("demo");
         VERIFY_OK(joined);
-        m_order.emplace((*joined)->clock());
-        control::LiveFeed::Observer observer;
-        observer.onEvents = [this](std::vector<observe::Event> events) { m_order->push(std::move(events)); };
+        m_order.emplace();
+        control::LiveFeed::Observer observer = m_order->observer();
         m_feed = std::make_unique<control::LiveFeed>(std::move(*joined), std::move(observer));
         m_leader = m_fixture->awaitLeader(m_fixture->names());
         QVERIFY(!m_leader.empty());

@@ -13,7 +13,11 @@
 
 #include <algorithm>
 #include <atomic>
+#include <csignal>
+#include <latch>
 #include <map>
+#include <mutex>
+#include <thread>
 
 using namespace raftarium;
 using observe::Event;
@@ -40,6 +44,55 @@ class ClusterFeed : public QObject {
     Q_OBJECT
 
 private slots:
+    // The observer is slow on purpose, so the events are always still in flight when the command returns.
+    void catchingUpDeliversEverythingSoFar() {
+        e2e::ClusterFixture fixture;
+        const std::string problem = fixture.start(3);
+        QVERIFY2(problem.empty(), problem.c_str());
+        const std::string leader = fixture.awaitLeader(fixture.names());
+        const std::vector<std::string> followers = fixture.others({leader});
+        const std::shared_ptr cluster = control::joinCluster("demo").value();
+        std::mutex mutex;
+        std::vector<Event> events;
+        control::LiveFeed::Observer observer;
+        observer.onEvents = [&](const std::vector<Event>& batch) {
+            std::this_thread::sleep_for(std::chrono::milliseconds(20));
+            const std::lock_guard lock(mutex);
+            events.insert(events.end(), batch.begin(), batch.end());
+        };
+        control::LiveFeed feed(cluster, std::move(observer));
+        const auto catchUp = [&] {
+            const auto arrived = std::make_shared<std::latch>(1);
+            feed.catchUp([arrived] { arrived->count_down(); });
+            arrived->wait();
+            const std::lock_guard lock(mutex);
+            return events;
+        };
+        const auto idOf = [&](const std::string& name) { return fixture.nodeOf(name).id; };
+        std::vector<Event> seen = catchUp();
+        for (const std::string& name : fixture.names())
+            QCOMPARE(countOf<observe::Shared<observe::FullState>>(seen, idOf(name)), 1U);
+
+        const auto client = fixture.clientOf(leader);
+        for (std::size_t writes = 1; writes <= 5; ++writes) {
+            VERIFY_OK(client->put("x", "1"));
+            QCOMPARE(countOf<observe::KeyChanged>(catchUp(), idOf(leader)), writes);
+        }
+
+        // The supervisor answers for a frozen node, and notices a node that another program has killed.
+        VERIFY_OK(client->put("x", "2"));
+        VERIFY_OK(cluster->apply(control::PauseNode{leader}));
+        seen = catchUp();
+        QCOMPARE(countOf<observe::KeyChanged>(seen, idOf(leader)), 6U);
+        QCOMPARE(linesOf(seen).size(), 1U);
+        const std::size_t changes = countOf<observe::ProcessChanged>(seen, idOf(followers[0]));
+        for (const control::NodeStatus& node : cluster->status().nodes)
+            if (node.spec.name == followers[0]) QCOMPARE(::kill(node.pid, SIGKILL), 0);
+        seen = catchUp();
+        QCOMPARE(countOf<observe::StreamEnded>(seen, idOf(followers[0])), 1U);
+        QCOMPARE(countOf<observe::ProcessChanged>(seen, idOf(followers[0])), changes + 1);
+    }
+
     void allThatHappens() {
         e2e::ClusterFixture fixture;
         const std::string problem = fixture.start(3);
@@ -52,7 +105,7 @@ private slots:
         auto recording = std::make_shared<control::Recording>(
             std::move(*writer), [](const base::Error& error) { qWarning("%s", error.text.c_str()); });
 
-        control::EventOrder order(fixture.cluster->clock());
+        control::EventOrder order;
         std::atomic<std::size_t> members = 0;
         std::vector<Event> events;
         std::uint64_t added = 0, killed = 0;
@@ -60,8 +113,7 @@ private slots:
             auto joined = control::joinCluster("demo");
             QVERIFY(joined.ok());
             const std::shared_ptr<control::Cluster> cluster = std::move(*joined);
-            control::LiveFeed::Observer observer;
-            observer.onEvents = [&](std::vector<Event> batch) { order.push(std::move(batch)); };
+            control::LiveFeed::Observer observer = order.observer();
             observer.onMembers = [&](const control::ClusterStatus& status) { members = status.nodes.size(); };
             const control::LiveFeed feed(cluster, std::move(observer), recording);
             recording.reset();

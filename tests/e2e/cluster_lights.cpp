@@ -139,9 +139,8 @@ private:
         auto joined = control::joinCluster("demo");
         QVERIFY(joined.ok());
         m_joined = std::move(*joined);
-        m_order = std::make_unique<control::EventOrder>(m_joined->clock());
-        control::LiveFeed::Observer observer;
-        observer.onEvents = [this](std::vector<observe::Event> batch) { m_order->push(std::move(batch)); };
+        m_order = std::make_unique<control::EventOrder>();
+        control::LiveFeed::Observer observer = m_order->observer();
         m_feed = std::make_unique<control::LiveFeed>(m_joined, std::move(observer));
         // A bug can strike in the first election, so the nodes are kept apart until the checker sees all of them.
         VERIFY_OK(m_fixture->cluster->apply(control::Partition{{{"n1"}, {"n2"}, {"n3"}}}));

@@ -25,9 +25,8 @@ private slots:
             {.name = "demo", .nodes = 1, .pace = control::PacePreset::etcd, .quotaBytes = kQuotaBytes}));
         auto joined = control::joinCluster("demo");
         VERIFY_OK(joined);
-        m_order.emplace((*joined)->clock());
-        control::LiveFeed::Observer observer;
-        observer.onEvents = [this](std::vector<observe::Event> events) { m_order->push(std::move(events)); };
+        m_order.emplace();
+        control::LiveFeed::Observer observer = m_order->observer();
         m_feed = std::make_unique<control::LiveFeed>(std::move(*joined), std::move(observer));
         m_id = m_fixture->nodeOf("n1").id;
         QVERIFY(seen([&] { return node().known && node().ready; }));

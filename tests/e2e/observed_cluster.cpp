@@ -49,8 +49,7 @@ std::string ObservedCluster::startObserved(control::CreateOptions options) {
     auto opened = control::openCluster(options.name, program);
     if (!opened) return opened.error().text;
     cluster = std::move(*opened);
-    control::LiveFeed::Observer observer;
-    observer.onEvents = [this](std::vector<observe::Event> batch) { m_order.push(std::move(batch)); };
+    control::LiveFeed::Observer observer = m_order.observer();
     m_feed =
         std::make_unique<control::LiveFeed>(std::shared_ptr<control::Cluster>(cluster.get(), [](auto*) {}), observer);
     std::string problem = apply(control::SetPace{{50, 300, 0}});

@@ -50,7 +50,7 @@ private:
     observe::ClusterState m_state;
     observe::Checker m_checker;
     std::string m_regression;
-    control::EventOrder m_order{clock::ClusterClock::realTime()};  // etcd has no cluster clock
+    control::EventOrder m_order;
     std::unique_ptr<control::LiveFeed> m_feed;
 };
 

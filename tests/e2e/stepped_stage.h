@@ -20,7 +20,6 @@
 #include <QStringList>
 
 #include <atomic>
-#include <map>
 #include <set>
 #include <span>
 #include <thread>
@@ -58,13 +57,9 @@ public:
     QString caption() { return captionAt(history.endNs()); }
 
     void follow() {
-        expect(cluster.await([this] { return !isClientLate(); }), "a request or its response does not arrive");
         expect(cluster.awaitAllEvents(), "the events do not arrive");
         m_completeNs = cluster.events.back().atNs;
-        for (; m_taken < cluster.events.size(); ++m_taken)
-            if (const observe::Event& event = cluster.events[m_taken];
-                !(event.kind == observe::EventKind(observe::ClockChanged{})))  // awaitAllEvents() has added that
-                history.append({event});
+        for (; m_taken < cluster.events.size(); ++m_taken) history.append({cluster.events[m_taken]});
     }
 
     QString step() {
@@ -72,13 +67,10 @@ public:
         const std::size_t position = history.size();
         const QString before = caption(), logs = logsAndTerms();
         control::CaptionStep step;
-        for (auto state = control::CaptionStep::State::mustAdvance; state != control::CaptionStep::State::finished;) {
-            if (state == control::CaptionStep::State::mustAdvance &&
-                !expect(step.advance(*cluster.cluster).ok(), "the Step fails"))
-                return {};
+        do {
+            if (!expect(step.advance(*cluster.cluster).ok(), "the Step fails")) return {};
             follow();
-            state = step.state(*cluster.cluster->clock(), history, m_completeNs);
-        }
+        } while (!step.isFinished(*cluster.cluster->clock(), history));
         QString after = check("Step");
         expect(!after.startsWith("Nothing new") || logs == logsAndTerms(), "something happened unseen");
         const observe::Positions positions{history.beginNs(), clock::kNever};
@@ -158,12 +150,7 @@ public:
     }
 
     void send(const std::string& node, const control::requests::Body& body) {
-        using namespace control::requests;
-        const control::ClientRequest request{node, body};
-        const std::string client = cluster.send(request);
-        // A node counts only its open reads and writes. A client of a stopped node waits for the clock to reconnect.
-        if (request.is<Put, Get, Txn, Grant, Compact>() && isRunning(node)) m_clientsAt[node].push_back(client);
-        awaitClient(client, node);
+        awaitClient(cluster.send({node, body}), node);
     }
 
     // Sends a request as etcdctl would, unless the previous one still waits.
@@ -292,17 +279,6 @@ private:
         return node != nullptr && node->process == observe::ProcessState::running;
     }
 
-    // Requests and responses travel in real time, so on a loaded machine the next Step could overtake them.
-    bool isClientLate() {
-        const auto waits = [this](const std::string& client) {
-            return cluster.phaseOf(client) == observe::ClientPhase::waiting;
-        };
-        return std::ranges::any_of(m_clientsAt, [&](const auto& entry) {
-            const auto waiting = static_cast<std::uint64_t>(std::ranges::count_if(entry.second, waits));
-            return waiting > 0 && isRunning(entry.first) && cluster.waitingRequestsAt(entry.first) < waiting;
-        });
-    }
-
     bool hasUnexplainedWait() {
         const observe::Frame frame{history, history.live(), history.endNs()};
         const auto lacksReason = [&frame](const observe::ClientStatus& client) {
@@ -374,7 +350,6 @@ private:
     std::size_t m_taken = 0;
     observe::TimeNs m_completeNs = 0;
     int m_locks = 0;
-    std::map<std::string, std::vector<std::string>> m_clientsAt;
     std::atomic<bool> m_isCalling = false;
     std::vector<std::shared_ptr<std::atomic<bool>>> m_changes;
     std::vector<std::jthread> m_threads;

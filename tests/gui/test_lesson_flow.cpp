@@ -101,6 +101,40 @@ private slots:
         QVERIFY2(!m_lessons->nextQueued() && !m_lessons->confirmingSkip(), "a question discards the press");
     }
 
+    void aQueuedNextNeverPassesAVerdict() {
+        open(
+            "cluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm}\n"
+            "  - {ask: Which, choices: [{en: A, right: true}, {en: B}], wait: \"exists(n1, 'z')\", say: So it is}\n"
+            "  - {say: End}\n");
+        QVERIFY(reaches(LessonPlayer::Asking));
+        m_lessons->question()->choose(0);
+        m_lessons->reveal();
+        press(Qt::Key_Right);
+        QVERIFY(m_lessons->nextQueued());
+        m_session->actions()->put(QStringLiteral("z"), QStringLiteral("1"));
+        QVERIFY(reaches(LessonPlayer::Reading));
+        QCOMPARE(m_lessons->caption(), "So it is");
+        QVERIFY(!m_lessons->nextQueued());
+    }
+
+    void aReplayElectsTheSameLeaders() {
+        const QByteArray round =
+            "  - {remember: {old: leader}, do: ['kill {old}', {until: \"leader != '' and leader != old\"}, start],"
+            " wait: calm and running == 5, within: 60s, say: '{leader} leads'}\n";
+        const QByteArray lesson = "cluster: {nodes: 5}\nrewindable: true\nsteps:\n  - {wait: calm}\n" + round +
+                                  "  - {say: '{leader} still leads'}\n";
+        openLesson(lesson);
+        QVERIFY(reaches(LessonPlayer::Reading));
+        m_lessons->advance();
+        QTRY_VERIFY_WITH_TIMEOUT(m_lessons->caption().endsWith("still leads"), kWithinMs);
+        const QString caption = m_lessons->caption();
+        for (int resets = 0; resets < 2; ++resets) {
+            m_lessons->restartStep();
+            QVERIFY(reaches(LessonPlayer::Reading));
+            QCOMPARE(m_lessons->caption(), caption);
+        }
+    }
+
     void aSavedAnswerSurvivesANewChoice() {
         const QByteArray before = "title: T\nabout: A\ncluster: {nodes: 1, pace: etcd}\nsteps:\n  - {wait: calm}\n" +
                                   question() + "  - {say: End}\n";
@@ -136,6 +170,7 @@ private slots:
         type("put x 2");
         type("put x 1");
         QVERIFY(reaches(LessonPlayer::Reading));
+        QVERIFY2(hasFocus(), "the Console keeps the focus for the next command");
         m_lessons->advance();
         QVERIFY(reaches(LessonPlayer::Finished));
         QVERIFY(m_lessons->question()->results().at(0).correct);

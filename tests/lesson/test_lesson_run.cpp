@@ -240,17 +240,19 @@ private slots:
         run.update(state, kSecondNs);
         run.takeCommand();
         run.finishCommand({});
-        run.update(state, 2 * kSecondNs);
-        run.update(state, 2 * kSecondNs + 100'000'000);
+        run.update(state, {2 * kSecondNs, 2 * kSecondNs, kSecondNs});
+        state.nowNs = 3 * kSecondNs;  // another node's events may still be missing
+        run.update(state, {9 * kSecondNs, 9 * kSecondNs, 2 * kSecondNs - 1});
         QCOMPARE(run.phase(), Phase::waiting);
-        state.nowNs = 2 * kSecondNs + 1;
-        run.update(state, 2 * kSecondNs + 200'000'000);
+        run.update(state, {9 * kSecondNs, 9 * kSecondNs, 2 * kSecondNs});
         QCOMPARE(run.phase(), Phase::caption);
     }
 
     // A busy machine tells late of what was written. Names remembered next must not stand for what was before.
     void whatWasWrittenIsWaitedFor() {
-        Run run = runOf("  - do: [\"put x 1\"]\n    say: {en: S, zh_CN: S}\n");
+        lesson::Lesson onEtcd = runOf("  - do: [\"put x 1\"]\n    say: {en: S, zh_CN: S}\n").lesson();
+        onEtcd.cluster.engine = control::EngineKind::etcd;
+        Run run(onEtcd);
         observe::ClusterState state = modelCluster();
         state.revision = 4;
         run.update(state, kSecondNs);
@@ -452,7 +454,7 @@ private slots:
         QCOMPARE(run.phase(), Phase::caption);
     }
 
-    // A slip is answered at once, and only as long as it lasts.
+    // A slip is answered at once, and only for as long as it lasts or the answer takes to read.
     void aSlipLeadsBack() {
         Run run = runOf(
             "  - task: {en: T, zh_CN: T}\n    hints: [{en: H1, zh_CN: H1}, {when: \"running < 2\", en: Back, zh_CN: "
@@ -466,6 +468,8 @@ private slots:
         QCOMPARE(run.hint()->en, std::string("Back"));
         nodeOf(state, 2).process = observe::ProcessState::running;
         run.update(state, 3 * kSecondNs);
+        QCOMPARE(run.hint()->en, std::string("Back"));
+        run.update(state, 7 * kSecondNs);
         QVERIFY(!run.hint());
         run.update(state, 30 * kSecondNs);
         QCOMPARE(run.hint()->en, std::string("H1"));

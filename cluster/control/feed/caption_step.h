@@ -8,28 +8,19 @@
 #include "cluster/control/controller.h"
 #include "cluster/observe/caption/caption_finder.h"
 
-#include <map>
-
 namespace raftarium::control {
 
 class CaptionStep {
 public:
-    enum class State : std::uint8_t { awaitsEvents, mustAdvance, finished };
-
     explicit CaptionStep(bool anyMessage = false) : m_anyMessage(anyMessage) {}
 
     base::Status advance(Cluster& cluster);  // blocks until the nodes halt
-    // `history` has the events that have arrived. All of them up to `completeNs` should have, unless the machine is
-    // busy.
-    State state(const clock::ClusterClock& clock, const observe::History& history, observe::TimeNs completeNs) const;
+    // `history` must have all events up to that halt (LiveFeed::catchUp). If this is false, advance again.
+    bool isFinished(const clock::ClusterClock& clock, const observe::History& history) const;
 
 private:
-    bool hasLastEvents(const observe::History& history) const;
-
     bool m_anyMessage;
-    base::Nanoseconds m_fromNs = 0;
-    base::Nanoseconds m_beganRealNs = 0, m_haltedRealNs = 0;
-    std::map<observe::NodeId, std::uint64_t> m_lastEvents;  // each node's sequence number
+    base::Nanoseconds m_fromNs = 0, m_beganRealNs = 0;
 };
 
 }  // namespace raftarium::control

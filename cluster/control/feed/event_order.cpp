@@ -3,19 +3,19 @@
 
 #include "cluster/control/feed/event_order.h"
 
-#include "cluster/base/clock.h"
 #include "cluster/telemetry/sampling.h"
 
 #include <algorithm>
 #include <iterator>
 
 namespace raftarium::control {
-namespace {
 
-// Streams deliver within this time.
-constexpr observe::TimeNs kSettledAfterNs = 150 * base::kMillisecond;
-
-}  // namespace
+LiveFeed::Observer EventOrder::observer() {
+    LiveFeed::Observer observer;
+    observer.onEvents = [this](std::vector<observe::Event> events) { push(std::move(events)); };
+    observer.onProgress = [this](CompleteUntil moment) { complete(moment); };
+    return observer;
+}
 
 void EventOrder::push(std::vector<observe::Event> events) {
     if (events.empty()) return;
@@ -30,6 +30,11 @@ void EventOrder::push(std::vector<observe::Event> events) {
         }
         std::move(events.begin(), events.end(), std::back_inserter(m_events));
     }
+}
+
+void EventOrder::complete(CompleteUntil moment) {
+    const std::lock_guard lock(m_mutex);
+    m_complete = moment;
     m_changed.notify_all();
 }
 
@@ -43,16 +48,11 @@ void EventOrder::end() {
 
 std::vector<observe::Event> EventOrder::take(std::chrono::milliseconds wait) {
     std::unique_lock lock(m_mutex);
-    const auto settled = [this] {
-        const observe::TimeNs until = m_horizon.stampBefore(kSettledAfterNs);
-        return std::stable_partition(m_events.begin(), m_events.end(),
-                                     [&](const observe::Event& event) { return m_ended || event.atNs <= until; });
-    };
-    auto end = settled();
-    if (end == m_events.begin() && !m_ended) {
-        m_changed.wait_for(lock, wait, [this] { return m_ended; });
-        end = settled();
-    }
+    m_changed.wait_for(lock, wait, [this] { return m_ended || m_complete.realNs != m_taken.realNs; });
+    m_taken = m_complete;
+    const auto end = std::stable_partition(m_events.begin(), m_events.end(), [this](const observe::Event& event) {
+        return m_ended || event.atNs <= m_taken.stampNs;
+    });
     std::vector<observe::Event> out(std::make_move_iterator(m_events.begin()), std::make_move_iterator(end));
     m_events.erase(m_events.begin(), end);
     std::stable_sort(out.begin(), out.end(), [](const auto& a, const auto& b) { return a.atNs < b.atNs; });

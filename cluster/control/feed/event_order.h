@@ -5,7 +5,7 @@
 // left out that may be (telemetry/sampling.h), and a Lost stands in their place.
 #pragma once
 
-#include "cluster/clock/event_horizon.h"
+#include "cluster/control/feed/live_feed.h"
 #include "cluster/observe/event.h"
 
 #include <chrono>
@@ -17,23 +17,24 @@ namespace raftarium::control {
 
 class EventOrder {
 public:
-    // `clock` is the one that stamps the events.
-    explicit EventOrder(clock::ClockPtr clock, std::size_t limit = 400'000)
-        : m_limit(limit), m_horizon(std::move(clock)) {}
+    explicit EventOrder(std::size_t limit = 400'000) : m_limit(limit) {}
 
+    LiveFeed::Observer observer();  // calls push() and complete(), so the feed must not outlive this object
     void push(std::vector<observe::Event> events);  // from any thread
+    void complete(CompleteUntil moment);            // from any thread
     // No more events will come: take() does not wait any more. From any thread.
     void end();
-    // Events in the order of time: those old enough that no earlier one is expected from another member (150 ms of real
-    // time), and after end() all that are left. Waits for some, at most `wait`. From one thread.
+    // Returns the events up to the complete moment in the order of time, and after end() all that are left. It waits at
+    // most `wait` for that moment to advance. Call it from one thread.
     std::vector<observe::Event> take(std::chrono::milliseconds wait);
+    CompleteUntil taken() const { return m_taken; }  // take() has returned all events up to this moment
 
 private:
     const std::size_t m_limit;
-    clock::EventHorizon m_horizon;
     std::mutex m_mutex;
     std::condition_variable m_changed;
     std::vector<observe::Event> m_events;
+    CompleteUntil m_complete, m_taken;
     bool m_ended = false;
 };
 

@@ -36,10 +36,12 @@ LiveFeed::LiveFeed(std::shared_ptr<Cluster> cluster, Observer observer, std::sha
     for (const NodeStatus& node : m_observer.knowsProcesses ? std::vector<NodeStatus>() : status.nodes)
         take({now, node.spec.id, 0, observe::ProcessChanged{node.process, node.spec.name, 0, 0, node.message}});
     listen(status);
+    m_progress.start();
     m_thread = std::thread([this] { run(); });
 }
 
 LiveFeed::~LiveFeed() {
+    m_progress.stop();
     m_cluster->onEvent({});
     m_cluster->onEnded({});
     {
@@ -69,10 +71,9 @@ void LiveFeed::take(observe::Event event) {
     }
     if (polled) return;  // the polling source reports this in order with the member's other events
     if (m_recording) m_recording->add(event);
-    if (!m_observer.onEvents) return;
     std::vector<observe::Event> events;
     events.push_back(std::move(event));
-    m_observer.onEvents(std::move(events));
+    m_progress.deliver(std::move(events), m_observer.onEvents);
 }
 
 void LiveFeed::awaitReports() {
@@ -100,7 +101,7 @@ EventCallbacks LiveFeed::sourceCallbacks() {
             const std::lock_guard lock(m_mutex);
             m_reporters.insert(event.node);
         }
-        if (m_observer.onEvents) m_observer.onEvents(std::move(events));
+        m_progress.deliver(std::move(events), m_observer.onEvents);
     };
     if (m_recording) {
         callbacks.onBatch = [this](std::uint64_t node, const telemetry::v1::EventBatch& batch) {

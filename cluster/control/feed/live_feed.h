@@ -8,6 +8,7 @@
 
 #include "cluster/control/controller.h"
 #include "cluster/control/feed/event_source.h"
+#include "cluster/control/feed/feed_progress.h"
 #include "cluster/control/feed/recording.h"
 
 #include <condition_variable>
@@ -37,6 +38,9 @@ public:
         std::function<void(bool finished)> onRewind = {};
         // The observer has the past from the cluster's own recording, so the feed need not begin with the processes.
         bool knowsProcesses = false;
+        OpenClients clients = {};  // at the end of that past
+        // This says, about 20 times a second, up to which moment onEvents has had all events.
+        FeedProgress::Callback onProgress = {};
     };
 
     // Begins with the state of each process. Takes the place of the cluster's callbacks until it is destroyed.
@@ -47,6 +51,9 @@ public:
 
     // Waits until no node is starting, and each running node has reported its state at least once, or for 20 s.
     void awaitReports();
+    // Calls `done` on another thread once the observer and the recording have all events up to now. It is also called
+    // if a rewind or the destructor ends the feed first.
+    void catchUp(std::function<void()> done) { m_progress.catchUp(std::move(done)); }
 
 private:
     void take(observe::Event event);
@@ -60,6 +67,7 @@ private:
     const Observer m_observer;
     const std::shared_ptr<Recording> m_recording;
     const std::uint32_t m_rewinds = m_cluster->clock()->rewinds() / 2 * 2;  // not counting one in progress
+    FeedProgress m_progress{*m_cluster, m_observer.clients, m_observer.onProgress};
     std::mutex m_mutex;
     std::condition_variable m_changed;
     bool m_ending = false;

@@ -217,13 +217,13 @@ void Rewinder::followNodes() {
 }
 
 bool Rewinder::flushRecording() {
-    std::map<observe::NodeId, std::uint64_t> lastEvents;
+    EventMarker marker;
     for (const NodeEntry& node : m_parts.table.nodes()) {
         if (!m_driver.isActive() || !node.servesControl()) continue;
         if (const auto state = m_parts.access.control("unix:" + node.spec.adminSocket)->state())
-            lastEvents[node.spec.id] = state->lastEvent;
+            marker.nodes[node.spec.id] = {node.pid, true, state->lastEvent};
     }
-    return m_recorder && m_recorder->flush(lastEvents);
+    return m_recorder && m_recorder->flush(marker);
 }
 
 base::Result<std::string> Rewinder::completeRecording() {

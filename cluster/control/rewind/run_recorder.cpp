@@ -138,6 +138,9 @@ RunRecorder::RunRecorder(std::unique_ptr<observe::TraceWriter> writer, std::shar
     callbacks.onEvents = [this](std::uint64_t, const std::vector<observe::Event>& events) {
         for (const observe::Event& event : events)
             if (std::holds_alternative<observe::StreamEnded>(event.kind)) add(event);
+        const std::lock_guard lock(m_mutex);
+        for (const observe::Event& event : events) m_streams.add(event);
+        m_received.notify_all();
     };
     m_source = openTelemetrySource(std::move(callbacks));
 }
@@ -147,11 +150,6 @@ void RunRecorder::follow(const std::vector<NodeSpec>& nodes) { m_source->follow(
 void RunRecorder::add(const observe::Event& event) {
     m_recording.add(event);
     m_milestones->add(event);
-    // A new process numbers its events from the beginning.
-    const auto* const process = std::get_if<observe::ProcessChanged>(&event.kind);
-    if (process == nullptr || process->state != observe::ProcessState::starting) return;
-    const std::lock_guard lock(m_mutex);
-    m_lastEvents.erase(event.node);
 }
 
 void RunRecorder::addBatch(observe::NodeId node, const telemetry::v1::EventBatch& batch) {
@@ -159,19 +157,12 @@ void RunRecorder::addBatch(observe::NodeId node, const telemetry::v1::EventBatch
     m_bytes += batch.ByteSizeLong();
     if (m_bytes <= run_recorder::kMaxRecordedBytes) m_recording.add(node, batch);
     for (const telemetry::v1::Event& event : batch.events()) m_milestones->add(node, event);
-    if (batch.has_full_state()) m_lastEvents[node] = batch.full_state().sequence();
-    if (!batch.events().empty()) m_lastEvents[node] = batch.events().rbegin()->sequence();
-    m_received.notify_all();
 }
 
-bool RunRecorder::flush(const std::map<observe::NodeId, std::uint64_t>& lastEvents) {
+bool RunRecorder::flush(const EventMarker& marker) {
     std::unique_lock lock(m_mutex);
-    const bool isComplete = m_received.wait_for(lock, run_recorder::kFlushTimeout, [&] {
-        return std::ranges::all_of(lastEvents, [this](const auto& last) {
-            const auto received = m_lastEvents.find(last.first);
-            return received != m_lastEvents.end() && received->second >= last.second;
-        });
-    });
+    const bool isComplete =
+        m_received.wait_for(lock, run_recorder::kFlushTimeout, [&] { return m_streams.hasReached(marker); });
     m_recording.flush();
     return isComplete;
 }

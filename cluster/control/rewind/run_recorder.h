@@ -7,10 +7,10 @@
 
 #include "cluster/control/feed/event_source.h"
 #include "cluster/control/feed/recording.h"
+#include "cluster/control/feed/stream_positions.h"
 #include "cluster/control/rewind/milestone_log.h"
 
 #include <condition_variable>
-#include <map>
 
 namespace raftarium::control {
 
@@ -29,9 +29,9 @@ public:
 
     void follow(const std::vector<NodeSpec>& nodes);
     void add(const observe::Event& event);  // one that the supervisor reports
-    // Waits briefly for each node's event with this sequence number, and then writes everything to the file. Returns
-    // false if one of those events has not arrived.
-    bool flush(const std::map<observe::NodeId, std::uint64_t>& lastEvents);
+    // Waits briefly for the events up to the marker, and then writes everything to the file. Returns false if one of
+    // those events has not arrived.
+    bool flush(const EventMarker& marker);
 
     std::shared_ptr<const MilestoneLog> milestones() const { return m_milestones; }  // including the shared past
 
@@ -44,7 +44,7 @@ private:
     const std::shared_ptr<MilestoneLog> m_milestones;
     std::mutex m_mutex;
     std::condition_variable m_received;
-    std::map<observe::NodeId, std::uint64_t> m_lastEvents;
+    StreamPositions m_streams;
     std::size_t m_bytes = 0;
     std::unique_ptr<EventSource> m_source;  // last, because its threads use the others
 };

@@ -24,6 +24,7 @@
 #include <cerrno>
 #include <chrono>
 #include <filesystem>
+#include <limits>
 #include <sys/socket.h>
 #include <sys/time.h>
 
@@ -86,10 +87,17 @@ base::Status RemoteCluster::subscribe() {
     if (auto accepted = readAnswer(line); !accepted) return accepted.error();
     m_reader = std::thread([this, reader] {
         std::string event;
-        while (reader->next(event)) {
+        const auto noteEchoes = [this](std::uint64_t count) {
+            const std::lock_guard lock(m_echoMutex);
+            m_echoesReceived = count;
+            m_echoed.notify_all();
+        };
+        for (std::uint64_t echoes = 0; reader->next(event);) {
+            if (event == kEchoLine) noteEchoes(++echoes);
             if (auto decoded = decodeEvent(event)) m_events.post(std::move(*decoded));
         }
         m_events.postEnded();
+        noteEchoes(std::numeric_limits<std::uint64_t>::max());
     });
     return {};
 }
@@ -267,6 +275,22 @@ base::Status RemoteCluster::saveSituation(const std::string& path) {
 
 void RemoteCluster::onEvent(std::function<void(observe::Event)> callback) { m_events.onEvent(std::move(callback)); }
 void RemoteCluster::onEnded(std::function<void()> callback) { m_events.onEnded(std::move(callback)); }
+
+// The supervisor's events travel on another connection than its responses.
+void RemoteCluster::awaitEcho() {
+    std::unique_lock lock(m_echoMutex);
+    if (!sendAll(m_subscription.get(), std::string(kEchoLine) + '\n')) return;
+    m_echoed.wait_for(lock, kAnswerWithin, [this, sent = ++m_echoesSent] { return m_echoesReceived >= sent; });
+}
+
+// The nodes exit with their supervisor, so without it there is nothing to mark.
+EventMarker RemoteCluster::markEvents() {
+    const auto answer = call({{"op", "mark"}});
+    const auto marker = answer ? markerFromJson(answer->value("marker", json())) : answer.error();
+    if (marker) awaitEcho();
+    m_events.flush();
+    return marker ? *marker : Cluster::markEvents();
+}
 
 std::string RemoteCluster::logTail(const std::string& node, std::size_t bytes) {
     const auto isNode = [&](const auto& known) { return known.spec.name == node; };

@@ -11,6 +11,8 @@
 #include <nlohmann/json_fwd.hpp>
 
 #include <chrono>
+#include <condition_variable>
+#include <cstdint>
 #include <memory>
 #include <mutex>
 #include <string>
@@ -31,6 +33,7 @@ public:
     base::Nanoseconds stampClientEvent(bool isRequest) override;
     void onEvent(std::function<void(observe::Event)> callback) override;
     void onEnded(std::function<void()> callback) override;
+    EventMarker markEvents() override;
     std::string logTail(const std::string& node, std::size_t bytes) override;
     base::Result<Past> past() override;
     base::Status rewind(const RewindRequest& request) override;
@@ -41,6 +44,7 @@ public:
 private:
     RemoteCluster(ClusterSpec spec, std::string socket);
     base::Status subscribe();
+    void awaitEcho();
     base::Status openClock();
     base::Status callAndWait(const nlohmann::json& request);  // for as long as a rewind may take
     base::Result<ClusterStatus> askStatus();
@@ -53,6 +57,9 @@ private:
     clock::ClockPtr m_clock = clock::ClusterClock::realTime();
     EventDispatcher m_events;
     Fd m_subscription;
+    std::mutex m_echoMutex;
+    std::condition_variable m_echoed;
+    std::uint64_t m_echoesSent = 0, m_echoesReceived = 0;  // the latter is the maximum once the subscription has ended
     std::thread m_reader;
 };
 

@@ -268,6 +268,19 @@ base::Result<ClusterStatus> statusFromJson(const json& object) {
     }
 }
 
+base::Result<EventMarker> markerFromJson(const json& object) {
+    try {
+        EventMarker marker{object.at("stampNs").get<observe::TimeNs>()};
+        for (const json& node : object.at("nodes"))
+            marker.nodes[node.at("id").get<observe::NodeId>()] = {
+                node.at("pid").get<int>(), node.at("running").get<bool>(), node.at("lastEvent").get<std::uint64_t>(),
+                node.at("openCalls").get<std::uint64_t>()};
+        return marker;
+    } catch (const json::exception& error) {
+        return base::Error{Errc::corruption, std::string("the supervisor sent a malformed marker: ") + error.what()};
+    }
+}
+
 std::string encodeEvent(const observe::Event& event) {
     trace::v1::TraceRecord record;
     std::string text;
@@ -291,6 +304,17 @@ std::optional<observe::Event> decodeEvent(const std::string& line) {
 }
 
 namespace {
+
+json markerToJson(const EventMarker& marker) {
+    json nodes = json::array();
+    for (const auto& [id, node] : marker.nodes)
+        nodes.push_back({{"id", id},
+                         {"pid", node.pid},
+                         {"running", node.isRunning},
+                         {"lastEvent", node.lastEvent},
+                         {"openCalls", node.openCalls}});
+    return {{"stampNs", marker.stampNs}, {"nodes", std::move(nodes)}};
+}
 
 // As people get it with -w json, and the texts as data.
 json statusForOthers(const ClusterStatus& status) {
@@ -367,6 +391,7 @@ std::string answer(Cluster& cluster, const std::string& request, const Asked& as
         }
         if (op == "stamp")
             return toLine({{"ok", true}, {"stampNs", cluster.stampClientEvent(object.value("request", false))}});
+        if (op == "mark") return toLine({{"ok", true}, {"marker", markerToJson(cluster.markEvents())}});
         if (op == "clock") return toLine({{"ok", true}, {"file", cluster.clock()->path()}});
         if (op == "held") {
             const auto messages = cluster.held();

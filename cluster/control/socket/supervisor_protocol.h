@@ -16,9 +16,11 @@
 //   client              {"op":"client","event":{...}}         a named client's status, which is sent to all subscribers
 //   client              {"op":"status"} {"op":"held"}         answered with "status":{...}, "messages":[...]
 //                       {"error":{"code":"notFound","text":"there is no node ..."}}
+//   client              {"op":"mark"}                         answered with "marker":{...}, see event_marker.h
 //   client              "past", "rewind", "restart", "deleteBranch", "renameBranch", "save": see rewind_protocol.h
 //   client              {"op":"subscribe"}                    then, until the cluster is stopped:
 //   supervisor          {"event":{...}}: a TraceRecord of trace.proto in protobuf's JSON form
+//   subscriber          {"echo":true}                         comes back after the events that were sent before it
 #pragma once
 
 #include "cluster/base/result.h"
@@ -34,6 +36,7 @@
 namespace raftarium::control {
 
 inline constexpr int kSupervisorProtocol = 2;
+inline constexpr char kEchoLine[] = R"({"echo":true})";
 
 const char* processStateName(observe::ProcessState state);
 
@@ -45,6 +48,8 @@ base::Result<ActionOutcome> outcomeFromJson(const nlohmann::json& object);
 nlohmann::json keyToJson(const observe::MessageKey& key);
 nlohmann::json messagesToJson(const std::vector<observe::Message>& messages);
 base::Result<std::vector<observe::Message>> messagesFromJson(const nlohmann::json& array);
+
+base::Result<EventMarker> markerFromJson(const nlohmann::json& object);
 
 std::string encodeEvent(const observe::Event& event);  // a process change or an action taken
 std::optional<observe::Event> decodeEvent(const std::string& line);

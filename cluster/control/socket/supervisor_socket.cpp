@@ -121,6 +121,8 @@ void SupervisorSocket::serve(Connection& connection) {
                 if (connection.subscribed) sendNow(fd, toLine({{"ok", true}}));
             }
             while (connection.subscribed && reader.next(line)) {
+                const std::lock_guard lock(m_mutex);
+                if (line == kEchoLine && !sendNow(fd, line + '\n')) break;
             }
         } else {
             const ProgressTold told([fd](std::int64_t done, std::int64_t all) {

@@ -38,11 +38,17 @@ void EventDispatcher::awaitCall(std::unique_lock<std::mutex>& lock) {
 void EventDispatcher::post(observe::Event event) { push(std::move(event)); }
 void EventDispatcher::postEnded() { push(Ended{}); }
 
+void EventDispatcher::flush() {
+    std::unique_lock lock(m_mutex);
+    m_changed.wait(lock, [this, posted = m_posted] { return m_delivered >= posted; });
+}
+
 void EventDispatcher::push(Item item) {
     {
         const std::lock_guard lock(m_mutex);
         if (m_stop) return;
         m_items.push_back(std::move(item));
+        ++m_posted;
     }
     m_changed.notify_all();
 }
@@ -65,6 +71,7 @@ void EventDispatcher::run() {
         }
         lock.lock();
         m_calling = false;
+        ++m_delivered;
         m_changed.notify_all();
     }
 }

@@ -7,6 +7,7 @@
 #include "cluster/observe/event.h"
 
 #include <condition_variable>
+#include <cstdint>
 #include <deque>
 #include <functional>
 #include <mutex>
@@ -27,6 +28,7 @@ public:
     void onEnded(std::function<void()> callback);
     void post(observe::Event event);
     void postEnded();
+    void flush();  // waits until the items that have been posted so far are delivered
 
 private:
     struct Ended {};
@@ -41,6 +43,7 @@ private:
     std::deque<Item> m_items;
     std::function<void(observe::Event)> m_onEvent;
     std::function<void()> m_onEnded;
+    std::uint64_t m_posted = 0, m_delivered = 0;
     bool m_calling = false;
     bool m_stop = false;
     std::thread m_thread;

@@ -163,6 +163,12 @@ ClusterStatus LocalCluster::statusWithoutDisk() {
     return out;
 }
 
+EventMarker LocalCluster::markEvents() {
+    EventMarker marker = m_marking.mark();
+    m_events.flush();
+    return marker;
+}
+
 std::string LocalCluster::logTail(const std::string& node, std::size_t bytes) {
     return m_table.find(node) ? readTail(logFile(m_table.spec().directory, node), bytes) : std::string();
 }

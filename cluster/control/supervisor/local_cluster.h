@@ -12,6 +12,7 @@
 #include "cluster/control/supervisor/clock_driver.h"
 #include "cluster/control/supervisor/cluster_lock.h"
 #include "cluster/control/supervisor/event_dispatcher.h"
+#include "cluster/control/supervisor/event_marking.h"
 #include "cluster/control/supervisor/launcher.h"
 #include "cluster/control/supervisor/members.h"
 #include "cluster/control/supervisor/mutex.h"
@@ -47,6 +48,7 @@ public:
     }
     void onEvent(std::function<void(observe::Event)> callback) override { m_events.onEvent(std::move(callback)); }
     void onEnded(std::function<void()> callback) override { m_events.onEnded(std::move(callback)); }
+    EventMarker markEvents() override;
     std::string logTail(const std::string& node, std::size_t bytes) override;
     base::Result<Past> past() override;
     base::Status rewind(const RewindRequest& request) override;
@@ -107,6 +109,7 @@ private:
     Launcher m_launcher;
     Processes m_processes;
     Settings m_settings;
+    EventMarking m_marking{m_table, m_settings};
     const NodeCalls m_calls;
     Members m_members;
     std::atomic<bool> m_keepsDelays = false;

@@ -43,15 +43,15 @@ struct LocalCluster::Performer {
     Outcome operator()(const StopAll&) { return outcomeOf(on.stopNodes()); }
     Outcome operator()(const StopNode& a) { return outcomeOf(on.m_processes.stop(a.node)); }
     Outcome operator()(const KillNode& a) {
-        flushEvents(a.node);
+        const auto flushed = on.m_marking.flush(a.node);
         return outcomeOf(on.m_processes.kill(a.node));
     }
     Outcome operator()(const PowerOff&) {
-        flushEvents("*");
+        on.m_marking.flush("*").unlock();
         return outcomeOf(powerOff(on.m_table, on.m_processes, on.m_clock));
     }
     Outcome operator()(const PauseNode& a) {
-        flushEvents(a.node);
+        const auto flushed = on.m_marking.flush(a.node);
         return outcomeOf(on.m_processes.pause(a.node));
     }
     Outcome operator()(const ResumeNode& a) { return outcomeOf(on.m_processes.resume(a.node)); }
@@ -164,12 +164,6 @@ struct LocalCluster::Performer {
     }
 
 private:
-    // Without this, nobody would see what a node did with the previous command.
-    void flushEvents(const std::string& name) const {
-        if (!on.clock()->isShared() || on.clock()->isRewinding()) return;
-        for (const NodeEntry& node : on.m_calls.listening())
-            if (name == "*" || name == node.spec.name) on.m_settings.flushEventsOf(node.spec.name);
-    }
     // Starting a node after the cluster was stopped starts a new supervisor.
     template <typename Start>
     Outcome begun(const Start& start) {
@@ -206,6 +200,7 @@ base::Result<ActionOutcome> LocalCluster::applyBy(const Action& action, const st
     base::Result<ActionOutcome> outcome = ActionOutcome();
     const auto applyNow = [&] {
         const std::uint32_t rewinds = clock()->rewinds();
+        const auto open = needsOf(action).waitsForClock ? nullptr : m_marking.beginAction();
         observe::Event event = takenEvent(action, by);
         if (const auto refused = whyNot(action, statusWithoutDisk()))
             outcome = *refused;

@@ -150,13 +150,15 @@ bool Settings::sendInitial(std::size_t index, const NodeEntry& node) {
     return true;
 }
 
-void Settings::flushEventsOf(const std::string& node) const {
+std::optional<client::ControlState> Settings::stateOf(const std::string& node) const {
     std::shared_ptr<client::ControlClient> control;
     {
         const MutexLock lock(m_mutex);
         if (const auto sent = m_sent.find(node); sent != m_sent.end()) control = sent->second.control;
     }
-    if (control) (void)control->state();
+    if (!control) return std::nullopt;
+    auto state = control->state();
+    return state ? std::optional(std::move(*state)) : std::nullopt;
 }
 
 std::uint64_t Settings::version() const {

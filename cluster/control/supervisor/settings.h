@@ -41,9 +41,8 @@ public:
 
     bool isBehind() const;  // a node has started or resumed, and does not have its settings yet
 
-    // A node batches its events for a few milliseconds, but sends them before it answers a control call. This makes
-    // such a call, over the connection that brought the node its settings.
-    void flushEventsOf(const std::string& node) const;
+    // Asks over the connection that brought the node its settings. Returns nothing if the node does not respond.
+    std::optional<client::ControlState> stateOf(const std::string& node) const;
 
     void reset();                        // forgets all faults; no node may be running
     std::vector<Action> faultActions();  // these inject the present faults again

@@ -106,10 +106,9 @@ base::Status feed(const Commands& commands) {
     observe::ClusterState state = stateOf(cluster->status());
     const observe::TimeNs beginNs = cluster->clock()->monotonicNow();
     const std::uint32_t rewinds = cluster->clock()->rewinds();
-    control::EventOrder order(cluster->clock());
+    control::EventOrder order;
     std::atomic<bool> ended = false;
-    control::LiveFeed::Observer observer;
-    observer.onEvents = [&](std::vector<observe::Event> events) { order.push(std::move(events)); };
+    control::LiveFeed::Observer observer = order.observer();
     observer.onEnded = [&] {
         ended = true;
         order.end();

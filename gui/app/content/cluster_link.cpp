@@ -162,11 +162,14 @@ void ClusterLink::close() {
     m_stop = {};
     ++m_closed;
     if (m_cluster && !m_request.remote) rememberFaults(m_cluster->status());
+    m_session->actions()->setCatchUp({});
     m_feed.reset();
     m_recording.reset();  // and what is left of it is written
     // The session may hold the cluster longer; a learner leaves only when nobody supervises it any more.
     const bool visiting = m_visiting.exchange(false);
-    if (visiting && m_cluster) (void)m_cluster->apply(control::StopAll{});
+    // A request without a quorum would keep our own cluster open until it times out.
+    const bool abortsRequests = m_isSupervisor && !m_request.remote && m_session->actions()->busy();
+    if ((visiting || abortsRequests) && m_cluster) (void)m_cluster->apply(control::StopAll{});
     if (m_request.remote && m_cluster) control::Logins::set(m_cluster->status().spec.name, {});  // forgets the password
     m_request.remote.reset();
     m_cluster.reset();
@@ -306,6 +309,19 @@ control::LiveFeed::Observer ClusterLink::feedObserver() {
     return observer;
 }
 
+void ClusterLink::catchUp(std::function<void()> then) {
+    const auto finish = [this, then = std::move(then)] {
+        onGuiThread(this, [this, then] {
+            m_session->takeArrivedEvents();
+            then();
+        });
+    };
+    if (m_feed)
+        m_feed->catchUp(finish);
+    else
+        finish();  // a rewind is replacing the history
+}
+
 void ClusterLink::followRewind(bool finished) {
     m_userActed = true;
     m_stop.request_stop();
@@ -324,6 +340,7 @@ void ClusterLink::followRewind(bool finished) {
             if (m_cluster->clock()->rewinds() != rewinds) return followRewind(true);  // there was another one
             control::LiveFeed::Observer observer = feedObserver();
             observer.knowsProcesses = !recorded.events.empty();
+            for (const observe::Event& event : recorded.events) observer.clients.add(event);
             std::vector<observe::Event> findings;
             std::ranges::copy_if(recorded.events, std::back_inserter(findings), observe::StoreFindings::isRelevant);
             m_session->restartLive(std::move(recorded.events), recorded.past);
@@ -372,6 +389,7 @@ void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control:
     control::LiveFeed::Observer observer = feedObserver();
     observer.knowsProcesses = (resumed || !status.ownedHere) && !recorded.events.empty() && !m_recording;
     if (!resumed && status.ownedHere) recorded.events.clear();
+    for (const observe::Event& event : recorded.events) observer.clients.add(event);
     observer =
         control::withStoreComparisons(std::move(observer), m_cluster, m_recording, recorded.events, m_hashRequest);
     if (!recorded.events.empty()) m_session->post(std::move(recorded.events));
@@ -393,6 +411,7 @@ void ClusterLink::run(const OpenRequest& request, const std::shared_ptr<control:
     onGuiThread(m_session, [this, closed = m_closed, name = QString::fromStdString(status.spec.name), startError,
                             healed, past, resumed] {
         if (closed != m_closed) return;
+        m_session->actions()->setCatchUp(std::bind_front(&ClusterLink::catchUp, this));
         m_session->startLive(name, m_cluster);
         m_session->rewind()->setPast(past);
         if (resumed) {

@@ -71,6 +71,7 @@ signals:
 private:
     void run(const OpenRequest& request, const std::shared_ptr<control::Cluster>& connected);
     control::LiveFeed::Observer feedObserver();
+    void catchUp(std::function<void()> then);  // see Actions::afterEvents()
     void followRewind(bool finished);
     base::Result<std::shared_ptr<control::Cluster>> start(const OpenRequest& request);
     base::Result<std::shared_ptr<control::Recording>> record(const OpenRequest& request);  // null: none is wanted

@@ -99,6 +99,12 @@ void Session::endCommands() {
 
 void Session::post(std::vector<observe::Event> events) { m_queue.push(std::move(events)); }
 
+void Session::takeArrivedEvents() {
+    if (m_phase != Live) return;
+    m_takesAll = true;
+    advance(0);
+}
+
 void Session::reset() {
     endCommands();
     m_rewind.setCluster(nullptr);
@@ -209,7 +215,7 @@ void Session::restartLive(std::vector<observe::Event> events, const control::Pas
     if (past.seed == m_rewind.past().seed && std::abs(originNs - m_beginNs) < base::kSecond) beginAt(originNs);
     m_roster.select(m_roster.idOf(marked) != 0 ? marked : QString());  // the node may not exist at this moment
     m_rewind.setPast(past);
-    m_rewind.noteRestart(m_history->live());
+    m_rewind.noteRestart();
 }
 
 void Session::beginAt(observe::TimeNs timeNs) {
@@ -383,7 +389,8 @@ void Session::advance(qreal seconds) {
     bool eventsCame = false, skipsText = false;
     if (m_phase == Live || m_phase == Opening) {
         // What was there before the first frame is taken in as a whole.
-        std::vector<observe::Event> events = m_history->size() == 0 ? m_queue.take() : m_queue.takeShare();
+        std::vector<observe::Event> events =
+            std::exchange(m_takesAll, false) || m_history->size() == 0 ? m_queue.take() : m_queue.takeShare();
         eventsCame = !events.empty();
         const bool busy = events.size() > kBusyFrameEvents && seconds > 0;
         const observe::TimeNs period = m_history->endNs() / kBusyTextPeriodNs;

@@ -96,6 +96,7 @@ public:
 
     // --- what comes in ---
     void post(std::vector<observe::Event> events);  // from any thread
+    void takeArrivedEvents();                       // all of them, without waiting for a frame
     void opening(const QString& clusterName, const QString& text);
     // `cluster` may be null: then it can only be looked at.
     void startLive(const QString& clusterName, std::shared_ptr<control::Cluster> cluster);
@@ -225,6 +226,7 @@ private:
     std::size_t m_viewPosition = 0;
     qreal m_movingS = 0;          // see keepMoving()
     bool m_asked = true;          // for a frame
+    bool m_takesAll = false;      // in the next frame, instead of a share of the events
     bool m_awaitsEvents = false;  // something has happened on a paused cluster that is not all shown yet
     std::atomic<bool> m_writingSamples = false;
     bool m_beginFixed = false;    // see beginAt()

@@ -186,8 +186,9 @@ void LessonPlayer::poll() {
     const bool paused = m_session.time()->clusterPaused();
     m_runner->setClusterPaused(paused, *m_session.time()->clock());
     m_runner->run().setStopsAtAnnouncements(m_stopsAtAnnouncements && !m_catalog.fewerStops());
-    m_runner->update(m_session.history().live(), {m_clock(), m_session.clusterNow()},
+    m_runner->update(m_session.history().live(), {m_clock(), m_session.clusterNow(), m_playback.completeNs},
                      m_playback.beside ? &m_playback.beside->history().live() : nullptr);
+    if (m_runner->run().isAwaitingEvents() && !m_playback.catchingUp) catchUp();
     followRun();
     const lesson::Run& run = m_runner->run();
     const bool isIdle =
@@ -197,6 +198,22 @@ void LessonPlayer::poll() {
     if (!m_runner) return;  // a receiver closed the lesson
     m_runner->replayStep();
     if (!paused && m_playback.queue.due(m_clock())) advance();
+}
+
+void LessonPlayer::catchUp() {
+    m_playback.catchingUp = std::make_shared<bool>();
+    const auto finish = [this, open = std::weak_ptr(m_playback.catchingUp), nowNs = m_clock()] {
+        if (open.expired()) return;  // the lesson was closed
+        m_playback.catchingUp.reset();
+        m_playback.completeNs = nowNs;
+        QMetaObject::invokeMethod(this, &LessonPlayer::poll, Qt::QueuedConnection);
+    };
+    m_session.actions()->afterEvents([finish, beside = m_playback.beside] {
+        if (beside)
+            beside->actions()->afterEvents(finish);
+        else
+            finish();
+    });
 }
 
 void LessonPlayer::noteDisturbance(const base::Text& change) {

@@ -243,6 +243,8 @@ private:
         observe::TimeNs stateSinceNs = 0, captionSinceNs = 0;
         std::pair<std::size_t, Phase> position{};  // the step and phase that were handled last
         observe::TimeNs stepStartNs = 0;           // when the step began to act on the cluster
+        observe::TimeNs completeNs = 0;            // the histories have all events up to this real time
+        std::shared_ptr<void> catchingUp;          // set while that time is being advanced
         std::optional<observe::TimeNs> skipPromptNs;
         observe::TimeNs busySinceNs = 0;          // when the step's commands or its solution began
         std::optional<base::Text> disturbance;    // the user's latest change outside a task
@@ -256,6 +258,7 @@ private:
 
     void poll();
     void pollSuspended();
+    void catchUp();
     void followRun();
     void noteDisturbance(const base::Text& change);
     void beginStep();

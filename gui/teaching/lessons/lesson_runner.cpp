@@ -30,6 +30,14 @@ const lesson::Expression* initialCalmCondition(const lesson::Lesson& source) {
 // A schedule sets its own pace, and etcd cannot change its pace while it runs.
 bool canChangePace(const lesson::Lesson& source) { return source.played.empty() && !source.usesEtcd(); }
 
+// A link delay staggers the election timeouts, so the same nodes win as at the classroom pace.
+control::PaceSpec replayPaceOf(const lesson::Lesson& source) {
+    constexpr std::int64_t kLinkDelayMs = 10;
+    control::PaceSpec pace = control::paceOf(control::PacePreset::etcd);
+    if (source.cluster.pace == control::PacePreset::classroom) pace.linkDelayMs = kLinkDelayMs;
+    return pace;
+}
+
 }  // namespace
 
 LessonRunner::LessonRunner(lesson::Lesson source, std::size_t resumeStep, std::vector<lesson::Answer> savedAnswers,
@@ -83,7 +91,7 @@ void LessonRunner::update(const observe::ClusterState& state, lesson::RunTime no
     if (resuming() && (m_run.step() >= m_resumeStep || m_run.phase() == lesson::Run::Phase::failed)) {
         m_resumeStep = 0;
         m_run.setFastForward(false);
-        if (canChangePace(m_run.lesson())) setPace(m_run.lesson().cluster.pace);
+        if (canChangePace(m_run.lesson())) setPace(control::paceOf(m_run.lesson().cluster.pace));
     }
     auto command = m_mayStartCommand ? m_run.takeCommand() : std::nullopt;
     if (!command) return;
@@ -142,16 +150,16 @@ bool LessonRunner::showsText() const {
 void LessonRunner::awaitFirstLeader(const observe::ClusterState& state, observe::TimeNs nowNs) {
     constexpr observe::TimeNs kMaxStartupNs = 15'000'000'000;
     // The stage shows the ballots of an election for three seconds, and they belong to the setup.
-    constexpr observe::TimeNs kBallotsShownNs = 3'000'000'000, kTelemetryDelayNs = 400'000'000;
+    constexpr observe::TimeNs kBallotsShownNs = 3'000'000'000;
     if (m_startedNs == 0) m_startedNs = nowNs;
     if (m_settledNs == 0 && state.leader != 0)
-        m_settledNs = nowNs + (state.nodes.size() > 1 && !resuming() ? kBallotsShownNs : kTelemetryDelayNs);
+        m_settledNs = nowNs + (state.nodes.size() > 1 && !resuming() ? kBallotsShownNs : 0);
     const lesson::Expression* const calm = initialCalmCondition(m_run.lesson());
     const bool timedOut = nowNs - m_startedNs >= kMaxStartupNs;
     if (calm && !calm->holds(state, {}) && !timedOut) return;
     m_startup = Startup::busy;
     if (timedOut || state.nameOf(state.leader) == kFirstLeader)
-        return setPace(resuming() ? control::PacePreset::etcd : m_run.lesson().cluster.pace);
+        return setPace(resuming() ? replayPaceOf(m_run.lesson()) : control::paceOf(m_run.lesson().cluster.pace));
     // Another node wins if the first one was slow to start.
     perform(lesson::Command(control::Action(control::TransferLeadership{kFirstLeader})), [this](const auto&) {
         m_settledNs = 0;
@@ -159,9 +167,12 @@ void LessonRunner::awaitFirstLeader(const observe::ClusterState& state, observe:
     });
 }
 
-void LessonRunner::setPace(control::PacePreset pace) {
-    lesson::Command command(control::Action(control::SetPace{control::paceOf(pace)}));
-    perform(std::move(command), [this](const lesson::CommandResult&) { m_startup = Startup::done; });
+void LessonRunner::setPace(const control::PaceSpec& pace) {
+    lesson::Command command(control::Action(control::SetPace{pace}));
+    perform(std::move(command), [this](const lesson::CommandResult&) {
+        m_startup = Startup::done;
+        m_run.awaitEvents();
+    });
 }
 
 void LessonRunner::perform(lesson::Command command, OnFinished onFinished) {

@@ -61,7 +61,7 @@ private:
 
     bool showsText() const;
     void awaitFirstLeader(const observe::ClusterState& state, observe::TimeNs nowNs);
-    void setPace(control::PacePreset pace);
+    void setPace(const control::PaceSpec& pace);
     void perform(lesson::Command command, OnFinished onFinished);
     void execute(lesson::Command command, OnFinished onFinished);
 

@@ -3,6 +3,7 @@
 
 // These tests press commands in the real window without any gaps, and check that the cluster gets each one, in order.
 #include "cluster/base/rng.h"
+#include "cluster/client/users_client.h"
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/spec/temporary_marker.h"
 #include "tests/gui/free_play.h"
@@ -98,8 +99,7 @@ public:
         if (m_frozen.removeOne(node)) return act(Actions::actionOf(Actions::Resume, node));
         if (choice == 3 && node != "n1") return disable(Actions::Kill, node, m_down);
         if (choice == 4 && node != "n1") return disable(Actions::Pause, node, m_frozen);
-        // A node reports requests only once the window has subscribed to it again.
-        write(m_wereDisabled.contains(node) ? "n1" : node);
+        write(node);
     }
     const QStringList& expected() const { return m_expected; }
 
@@ -121,7 +121,6 @@ private:
     void disable(Actions::NodeAct how, const QString& node, QStringList& list) {
         act(Actions::actionOf(how, node));
         list << node;
-        m_wereDisabled << node;
     }
     void write(const QString& node) {
         m_session.clients()->clear();  // or they would all be waiting soon
@@ -131,7 +130,7 @@ private:
 
     gui::Session& m_session;
     base::Rng& m_rng;
-    QStringList m_expected, m_down, m_frozen, m_wereDisabled;
+    QStringList m_expected, m_down, m_frozen;
     int m_writes = 0;
     bool m_isPaused = false;
 };
@@ -206,6 +205,47 @@ private slots:
         QCOMPARE(receivedSince(session, beginNs).first(4).join(", "),
                  QString("1 at %1, 2 at %1, 3 at %1, 4 at %1").arg(leader));
         QCOMPARE(session.actions()->cluster()->held()->size(), 4 * 4);
+    }
+
+    void aWriteAvoidsTheLeaderThatWasJustKilled() {
+        ModeUser user;
+        QVERIFY(startPaused(user));
+        gui::Session& session = user.session();
+        const QString leader = workingLeader(user);
+        user.run("killLeader");
+        user.run("write");
+        AWAIT(!session.history().live().clients.empty());
+        QVERIFY(session.roster()->nameOf(session.history().live().clients.front().node) != leader);
+    }
+
+    void writesKeepTheirOrderAcrossLogins() {
+        ModeUser user;
+        Supervisor supervisor;
+        QVERIFY(supervisor.start(user, {"--pace", "etcd"}));
+        const std::shared_ptr cluster = control::joinCluster("shared").value();
+        client::ClientOptions options{.endpoints = {cluster->status().nodes.front().spec.clientUrl()}};
+        const auto users = client::UsersClient::create(options);
+        QVERIFY(users->addUser("root", "secret", false).ok() && users->addRole("root").ok());
+        QVERIFY(users->grantRole("root", "root").ok() && users->enable().ok());
+        options.credentials.user = "root";
+        options.credentials.password = "secret";
+        options.clock = cluster->clock();
+        QVERIFY(cluster->apply(control::StopClock{}).ok());
+
+        std::vector<std::int64_t> revisions(8);
+        std::vector<std::jthread> writers;
+        for (std::int64_t& revision : revisions) {
+            const auto receipt = client::Receipt::awaited();
+            writers.emplace_back([&, receipt] {
+                const client::Receipt::Scope scope(receipt);
+                if (const auto put = client::EtcdClient::create(options)->put("x", "1"))
+                    revision = put->header.revision;
+            });
+            receipt.await(*cluster->clock());
+        }
+        QVERIFY(cluster->apply(control::RunClock{}).ok());
+        writers.clear();
+        QCOMPARE(revisions, (std::vector<std::int64_t>{3, 4, 5, 6, 7, 8, 9, 10}));
     }
 
     void commandsDuringARewindFollowIt() {

@@ -25,9 +25,8 @@ private slots:
             m_fixture->start({.name = "disk", .nodes = 1, .pace = control::PacePreset::etcd, .snapshotCount = 25}));
         auto joined = control::joinCluster("disk");
         QVERIFY(joined.ok());
-        m_order.emplace((*joined)->clock());
-        control::LiveFeed::Observer observer;
-        observer.onEvents = [this](std::vector<observe::Event> batch) { m_order->push(std::move(batch)); };
+        m_order.emplace();
+        control::LiveFeed::Observer observer = m_order->observer();
         m_feed = std::make_unique<control::LiveFeed>(std::move(*joined), std::move(observer));
         m_spec = m_fixture->nodeOf("n1");
         QVERIFY(sees([this] { return node().ready && disk().reported; }));

@@ -117,10 +117,36 @@ bool Actions::rewindsFirst() const {
 }
 
 bool Actions::postpone(std::function<void()> retry) {
-    const bool mustWait = !m_queue.isInCommand() && !m_queue.isIdle() && !m_player.past();
+    if (m_queue.isInCommand() && m_unseenActions > 0) {
+        m_effectsHold = m_queue.hold();
+        enqueue(std::move(retry));
+        return true;
+    }
+    const bool mustWait = !m_queue.isInCommand() && (!m_queue.isIdle() || m_unseenActions > 0) && !m_player.past();
     if (!mustWait && !rewindsFirst()) return false;
     whenAllowed({}, true, std::move(retry));
     return true;
+}
+
+void Actions::setCatchUp(CatchUp catchUp) {
+    m_catchUp = std::move(catchUp);
+    ++m_feeds;
+    m_unseenActions = 0;
+    m_effectsHold.reset();
+}
+
+void Actions::afterEvents(std::function<void()> then) {
+    if (!m_catchUp) return then();
+    m_catchUp([this, feeds = m_feeds, then = std::move(then)] {
+        if (feeds == m_feeds) then();
+    });
+}
+
+void Actions::awaitEffects() {
+    ++m_unseenActions;
+    afterEvents([this] {
+        if (--m_unseenActions == 0) m_effectsHold.reset();
+    });
 }
 
 void Actions::addRunning(int count) {
@@ -169,11 +195,12 @@ void Actions::start(const control::Action& action, const Done& done) {
     emit started(control::requestOf(action).has_value());
     if (waitsForClock) emit waitingForClock();
     addRunning(1);
-    const auto finish = [this, action, done, clusterClock = m_cluster->clock(),
+    const auto finish = [this, action, done, waitsForClock, clusterClock = m_cluster->clock(),
                          rewinds = m_cluster->clock()->rewinds()](const Outcome& outcome) {
         if (done) done(outcome);
         addRunning(-1);
         if (!m_cluster || m_cluster->clock() != clusterClock) return;  // that cluster has been closed
+        if (!waitsForClock) awaitEffects();
         if (!outcome && endedByRewind(outcome.error(), clusterClock->rewinds() != rewinds)) return;
         emit finished(action, outcome);
         tell(action, outcome);

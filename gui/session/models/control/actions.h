@@ -55,6 +55,11 @@ public:
     bool busy() const { return m_running > 0; }
     CommandQueue& queue() { return m_queue; }
     void enqueue(CommandQueue::Command command);  // adds it to the queue, and is busy until it has run
+    // Calls `then` on the GUI thread once the history has all events up to now. That is at once without a live feed,
+    // and never if the cluster is closed first.
+    void afterEvents(std::function<void()> then);
+    using CatchUp = std::function<void(std::function<void()> then)>;
+    void setCatchUp(CatchUp catchUp);  // may be null
 
     // Says why nothing may be done now: a lesson has an open question, say. An empty text: nothing speaks against it.
     // Each `owner` has one; null takes it back. Its argument is null for a client's request.
@@ -74,7 +79,7 @@ public:
     bool isRewinding() const { return m_rewinder && m_rewinder->busy(); }
     bool rewindsFirst() const;  // an action on the stage would not apply to the present
     // If a command cannot start now, this queues `retry` and returns true. It is for commands whose details depend on
-    // the moment at which they start.
+    // the moment at which they start, so they also wait until the history shows the effects of earlier actions.
     bool postpone(std::function<void()> retry);
     // Queues `perform` unless something objects. While the past is shown, the cluster is first rewound if `mayRewind`
     // and the moment allow it. Otherwise, the user is asked about `command`.
@@ -172,6 +177,7 @@ private:
     using Plan = std::function<std::vector<control::Action>(const control::ClusterStatus&)>;
     void actOnStatus(const control::Action& main, Plan plan);
     void addRunning(int count);
+    void awaitEffects();
     CommandQueue::Command counted(CommandQueue::Command command);
     bool endedByRewind(const base::Error& error, bool wasRewound) const;
     void tell(const control::Action& action, const Outcome& outcome);
@@ -190,8 +196,12 @@ private:
     std::function<void()> m_pending;                   // until confirmPast()
     std::map<const QObject*, Objection> m_objections;  // each may be null
     CommandObjection m_commandObjection;
+    CatchUp m_catchUp;
     int m_running = 0;
+    int m_unseenActions = 0;  // the history may not have their effects yet
+    int m_feeds = 0;          // counts the changes of m_catchUp, so that an earlier feed is ignored
     CommandQueue m_queue;
+    CommandQueue::Hold m_effectsHold;  // of a command that waits for those effects
 };
 
 }  // namespace raftarium::gui

@@ -22,8 +22,6 @@ namespace raftarium::gui {
 
 namespace {
 
-constexpr int kSubscribingTimeoutMs = 3000;
-
 // A run's title describes its actions, requests and elections.
 bool mayChangeTitles(const observe::Event& event) {
     if (const auto* const client = std::get_if<observe::Shared<observe::ClientStatus>>(&event.kind))
@@ -57,8 +55,6 @@ QString errorAsSentence(const base::Error& error) {
 
 RewindControl::RewindControl(Player& player, Actions& actions, TimeControl& time)
     : m_player(player), m_actions(actions), m_time(time) {
-    m_timeout.setSingleShot(true);
-    connect(&m_timeout, &QTimer::timeout, this, &RewindControl::finish);
     connect(&time, &TimeControl::pauseAfterRewindRequested, this, [this] { m_runsAfterward = false; });
     connect(&actions, &Actions::finished, this, [this](const control::Action&, const Actions::Outcome& outcome) {
         if (!outcome) m_ownFailure = outcome.error().text;
@@ -87,7 +83,6 @@ void RewindControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
     m_canSave = m_cluster && m_cluster->clock()->isShared() && !control::whyNotSaveSituation(spec);
     m_shownRewinds = m_cluster ? m_cluster->clock()->rewinds() : 0;
     m_openedNs = m_cluster ? m_cluster->clock()->latest() : 0;
-    m_silentNodes.clear();
     m_isReadingPast = m_isPastOutdated = false;
     enter(State::idle);
     setFailure({});
@@ -135,10 +130,6 @@ void RewindControl::noteEvents(const std::vector<observe::Event>& events) {
         const auto* const change = std::get_if<observe::ClockChanged>(&event.kind);
         hasChanged = hasChanged || (change != nullptr && !change->requested) ||
                      (!m_past.branches.empty() && mayChangeTitles(event));
-        const auto* const process = std::get_if<observe::ProcessChanged>(&event.kind);
-        if (std::holds_alternative<observe::Shared<observe::FullState>>(event.kind) ||
-            (process != nullptr && process->state != observe::ProcessState::running))
-            m_silentNodes.erase(event.node);
         // A membership change that a rewind has resumed has no caller left to show its failure. If there is a caller
         // and its result comes after this event, its toast replaces this one.
         const auto* const taken = std::get_if<observe::ActionTaken>(&event.kind);
@@ -147,8 +138,6 @@ void RewindControl::noteEvents(const std::vector<observe::Event>& events) {
             m_actions.say(memberChangeFailure(taken->error), {}, true);
     }
     if (hasChanged) refreshPast();
-    // The events are not in the history yet.
-    if (m_state == State::subscribing) QMetaObject::invokeMethod(this, &RewindControl::advance, Qt::QueuedConnection);
 }
 
 bool RewindControl::available() const { return m_past.rewindable && m_time.hasClock(); }
@@ -229,9 +218,7 @@ void RewindControl::confirmUndo(bool undo) {
 
 void RewindControl::enter(State state) {
     m_state = state;
-    m_timeout.stop();
     if (state == State::idle) m_hold.reset();
-    if (state == State::subscribing) m_timeout.start(kSubscribingTimeoutMs);
     refreshHint();
     emit stateChanged();
 }
@@ -272,20 +259,19 @@ void RewindControl::noteReplayed(const base::Status& status) {
     advance();
 }
 
-void RewindControl::noteRestart(const observe::ClusterState& live) {
+void RewindControl::noteRestart() {
     m_shownRewinds = m_cluster->clock()->rewinds();
-    m_silentNodes.clear();
-    // Frozen and removed nodes send no telemetry.
-    for (const auto& [id, node] : live.nodes)
-        if (node.process == observe::ProcessState::running && !node.left) m_silentNodes.insert(id);
     if (!busy()) m_actions.say(tr("Another program has rewound the cluster."), {}, false);
     // The pending actions must wait until the window has subscribed to the cluster's events again.
     QMetaObject::invokeMethod(this, &RewindControl::advance, Qt::QueuedConnection);
 }
 
 void RewindControl::advance() {
-    if (m_state == State::loading && m_shownRewinds == m_cluster->clock()->rewinds()) enter(State::subscribing);
-    if (m_state == State::subscribing && m_silentNodes.empty()) finish();
+    if (m_state != State::loading || m_shownRewinds != m_cluster->clock()->rewinds()) return;
+    enter(State::subscribing);
+    m_actions.afterEvents([this] {
+        if (m_state == State::subscribing) finish();
+    });
 }
 
 void RewindControl::finish() {

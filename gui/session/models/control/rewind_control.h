@@ -11,13 +11,11 @@
 #include "gui/session/models/control/long_work.h"
 
 #include <QObject>
-#include <QTimer>
 #include <QtQml/qqmlregistration.h>
 
 #include <cstdint>
 #include <functional>
 #include <memory>
-#include <set>
 #include <vector>
 
 namespace raftarium::gui {
@@ -47,7 +45,7 @@ public:
     void setCluster(std::shared_ptr<control::Cluster> cluster);  // null if there is none
     void setPast(const control::Past& past);
     // The session calls these when it has the history of a rewound cluster, and with the events that arrive.
-    void noteRestart(const observe::ClusterState& live);
+    void noteRestart();
     void noteEvents(const std::vector<observe::Event>& events);
     void retranslate();
 
@@ -105,7 +103,7 @@ private:
     void begin(const control::RewindRequest& request);
     void replay();
     void noteReplayed(const base::Status& status);
-    void advance();  // leaves loading and subscribing once they have nothing to wait for
+    void advance();  // leaves loading once the session has the new history
     void finish();
 
     Player& m_player;
@@ -121,16 +119,14 @@ private:
     LongWork m_work;
 
     State m_state = State::idle;
-    QTimer m_timeout;  // of subscribing
     control::RewindRequest m_request;
     base::Status m_result;
     CommandQueue::Hold m_hold;          // from the rewind's turn until the window shows its result
     std::shared_ptr<bool> m_succeeded;  // the commands that wait for this rewind share it
     bool m_hasCommands = false, m_runsAfterward = false, m_wasCanceled = false;
     bool m_isReadingPast = false, m_isPastOutdated = false;
-    // The new history can arrive before the supervisor's response, so these are kept current in every state.
-    std::uint32_t m_shownRewinds = 0;         // of the clock, when the session got its history
-    std::set<observe::NodeId> m_silentNodes;  // have not sent their state since then
+    // The new history can arrive before the supervisor's response, so this is kept current in every state.
+    std::uint32_t m_shownRewinds = 0;  // of the clock, when the session got its history
 };
 
 }  // namespace raftarium::gui

@@ -59,6 +59,7 @@ void TimeControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
         m_haltedStep.reset();
     }
     m_cluster = std::move(cluster);
+    m_history = nullptr;
     m_clock = m_cluster ? m_cluster->clock() : clock::ClusterClock::realTime();
     m_horizon = clock::EventHorizon(m_clock);
     m_autoSpeed = m_playbackAutoSpeed = {};
@@ -74,6 +75,7 @@ void TimeControl::setCluster(std::shared_ptr<control::Cluster> cluster) {
 
 void TimeControl::refresh(const observe::History& history, bool ownRequests, int sampleWrites) {
     if (!m_clock->isShared()) return;
+    m_history = &history;
     const clock::ClockState state = m_clock->state();
     // Another program has chosen a speed, which Auto must not undo.
     if (m_pending == 0 && state.speed != m_requestedSpeed) {
@@ -86,7 +88,6 @@ void TimeControl::refresh(const observe::History& history, bool ownRequests, int
     m_player.setLiveSpeed(state.speed, state.running);
     if (std::exchange(m_shown, shown) != shown) emit changed();
     followAutoSpeed(history);
-    followStep(history);
 }
 
 void TimeControl::advanceStep(control::CaptionStep step) {
@@ -96,6 +97,9 @@ void TimeControl::advanceStep(control::CaptionStep step) {
         if (!status || m_clock->rewinds() != rewinds) return finishStep(status);
         m_haltedStep = halted;
         emit changed();
+        m_actions.afterEvents([this, halts = ++m_halts] {
+            if (m_haltedStep && halts == m_halts) continueStep();
+        });
     };
     m_actions.queue().start(CommandQueue::JobKind::change,
                             [halt, cluster = m_cluster, step = std::move(step)]() mutable {
@@ -104,15 +108,10 @@ void TimeControl::advanceStep(control::CaptionStep step) {
                             });
 }
 
-void TimeControl::followStep(const observe::History& history) {
-    constexpr observe::TimeNs kClientLagNs = 80'000'000;  // a client reports a response this long after its node
-    if (!m_haltedStep) return;
-    const auto state = m_haltedStep->state(*m_clock, history, stampBefore(kClientLagNs));
-    if (state == control::CaptionStep::State::awaitsEvents) return;
-    const control::CaptionStep step = *m_haltedStep;
-    m_haltedStep.reset();
-    if (state == control::CaptionStep::State::mustAdvance) return advanceStep(step);
-    finishStep({});
+void TimeControl::continueStep() {
+    const control::CaptionStep step = *std::exchange(m_haltedStep, std::nullopt);
+    if (m_history == nullptr || step.isFinished(*m_clock, *m_history)) return finishStep({});
+    advanceStep(step);
 }
 
 void TimeControl::finishStep(const base::Status& status) {
@@ -152,7 +151,7 @@ void TimeControl::send(control::Action action) {
         return std::bind_front(finish, cluster->apply(action));
     };
     // A request slows the clock, but need not wait for that.
-    queue.addLast([&queue, apply] { queue.start(CommandQueue::JobKind::change, apply); });
+    queue.addLast(queue.starting(CommandQueue::JobKind::change, apply));
 }
 
 void TimeControl::finishCommand(const base::Status& status) {

@@ -99,7 +99,7 @@ private:
     void setRunning(bool running);
     void queueStep(bool anyMessage);
     void advanceStep(control::CaptionStep step);
-    void followStep(const observe::History& history);
+    void continueStep();
     void finishStep(const base::Status& status);
     void requestSpeed(double speed);
     void followAutoSpeed(const observe::History& history);
@@ -109,6 +109,7 @@ private:
     Actions& m_actions;
     std::shared_ptr<control::Cluster> m_cluster;
     clock::ClockPtr m_clock = clock::ClusterClock::realTime();
+    const observe::History* m_history = nullptr;  // as of the last refresh()
     clock::EventHorizon m_horizon;
     observe::AutoSpeed m_autoSpeed, m_playbackAutoSpeed;
     Shown m_shown;
@@ -117,7 +118,8 @@ private:
     int m_pending = 0;
     int m_steps = 0;                                   // the Step in progress and those that are queued
     CommandQueue::Hold m_stepHold;                     // of the Step in progress
-    std::optional<control::CaptionStep> m_haltedStep;  // that Step, while the clock waits for its caption
+    std::optional<control::CaptionStep> m_haltedStep;  // that Step, while the clock waits for its events
+    int m_halts = 0;                                   // counts them, because a rewind can end a Step early
     int m_clusters = 0;                                // counts them, so that a closed one's results are ignored
     bool m_auto = true, m_playbackAuto = true;
     bool m_classroomPace = false, m_autoAllowed = false, m_viewOnly = false, m_freePlay = true;

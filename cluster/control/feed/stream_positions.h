@@ -1,0 +1,33 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// StreamPositions tracks how far each node's telemetry stream has been received, and compares that with a marker. It is
+// not thread-safe.
+#pragma once
+
+#include "cluster/control/event_marker.h"
+
+#include <map>
+
+namespace raftarium::control {
+
+class StreamPositions {
+public:
+    void add(const observe::Event& event);
+    bool hasReached(const EventMarker& marker) const;
+    // The streams that have not reached the marker are not awaited again until they deliver something.
+    void giveUpOn(const EventMarker& marker);
+
+private:
+    struct Stream {
+        int pid = 0;
+        std::uint64_t lastEvent = 0;
+        bool isOpen = false, isGivenUp = false;
+    };
+
+    bool hasReached(observe::NodeId id, const EventMarker::Node& node) const;
+
+    std::map<observe::NodeId, Stream> m_streams;
+};
+
+}  // namespace raftarium::control
