@@ -116,6 +116,8 @@ steps:
     first: {en: "Now we stall all three disks, and clients write y = 6 and z = 7.", zh_CN: "现在让三块磁盘都卡住，然后客户端写入 y = 6 和 z = 7。"}
     do:
       - {until: "calm and durable(n1) == last(now) and durable(n2) == last(now) and durable(n3) == last(now)"}
+      # A node that began an election would wait forever for its disk, and reject the leader's entries.
+      - "hold * timers"
       - "disk slow n1 24h"
       - "disk slow n2 24h"
       - "disk slow n3 24h"

@@ -118,10 +118,10 @@ private slots:
     }
 
     void aReplayElectsTheSameLeaders() {
-        const QByteArray round =
+        const QByteArray failover =
             "  - {remember: {old: leader}, do: ['kill {old}', {until: \"leader != '' and leader != old\"}, start],"
             " wait: calm and running == 5, within: 60s, say: '{leader} leads'}\n";
-        const QByteArray lesson = "cluster: {nodes: 5}\nrewindable: true\nsteps:\n  - {wait: calm}\n" + round +
+        const QByteArray lesson = "cluster: {nodes: 5}\nrewindable: true\nsteps:\n  - {wait: calm}\n" + failover +
                                   "  - {say: '{leader} still leads'}\n";
         openLesson(lesson);
         QVERIFY(reaches(LessonPlayer::Reading));
