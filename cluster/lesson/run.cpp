@@ -215,6 +215,7 @@ void Run::next() {
     if (m_phase != Phase::caption) return;
     m_problem.clear();
     m_viewChoice.targets.clear();
+    m_writtenRevision = 0;
     if (m_step + 1 == m_lesson.steps.size()) return enter(Phase::ended);
     ++m_step;
     enter(Phase::starting);

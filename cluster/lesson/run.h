@@ -167,8 +167,8 @@ private:
     RunTime m_now;
     std::optional<observe::TimeNs> m_timeoutFromNs;  // empty if the timeout starts at the next update()
     observe::TimeNs m_taskFromNs = 0;
-    std::optional<std::size_t>
-        m_briefHint;  // the latest hint whose condition has held; it stays long enough to be read
+    // The latest hint whose condition has held. It stays long enough to be read.
+    std::optional<std::size_t> m_briefHint;
     observe::TimeNs m_briefHintUntilNs = 0;
     observe::TimeNs m_readUntilNs = 0;  // nothing happens before this, so that students can read the announcement
     bool m_fastForward = false, m_stopsAtAnnouncements = false, m_timeoutsUseRealTime = false;

@@ -95,6 +95,17 @@ private slots:
         QVERIFY(!puzzle.active() && user.control("actionBar"));
     }
 
+    void movesWithoutGapsArePlayedInOrder() {
+        MouseUser user;
+        QVERIFY(user.start({"--exercise", "pick-a-leader"}) && reaches(user, 0));
+        gui::PuzzlePlayer& puzzle = puzzleOf(user);
+        puzzle.play("timeout n2");
+        puzzle.undo();
+        puzzle.play("timeout n3");
+        QTRY_VERIFY_WITH_TIMEOUT(puzzle.solved(), gui::kWithinMs);
+        QCOMPARE(puzzle.played(), QStringList{"Time out n3"});
+    }
+
     void aShownSolutionDoesNotCount() {
         MouseUser user;
         QVERIFY(user.start({"--exercise", "depose-from-afar"}) && reaches(user, 0));

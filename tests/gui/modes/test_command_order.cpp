@@ -6,6 +6,7 @@
 #include "cluster/client/users_client.h"
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/spec/temporary_marker.h"
+#include "gui/panels/watches/watch_model.h"
 #include "tests/gui/free_play.h"
 #include "tests/gui/modes/mode_user.h"
 #include "tests/runner/test_class.h"
@@ -216,6 +217,22 @@ private slots:
         user.run("write");
         AWAIT(!session.history().live().clients.empty());
         QVERIFY(session.roster()->nameOf(session.history().live().clients.front().node) != leader);
+    }
+
+    void aWatchSeesTheWriteAfterIt() {
+        ModeUser user;
+        QVERIFY(startFast(user, {"--nodes", "3"}));
+        gui::Session& session = user.session();
+        gui::WatchModel watches;
+        watches.setApi(session.api());
+        watches.setQueue(&session.actions()->queue());
+        gui::CommandQueue::Hold earlierCommand = session.actions()->queue().hold();
+        QVERIFY(watches.start("k", gui::WatchModel::Key, {}, 0));
+        session.actions()->put("k", "seen");
+        QVERIFY(!watches.active());
+        earlierCommand.reset();
+        AWAIT(watches.rowCount() == 1);
+        QCOMPARE(watches.index(0, 0).data(gui::WatchModel::ValueRole), "seen");
     }
 
     void writesKeepTheirOrderAcrossLogins() {
