@@ -106,13 +106,14 @@ void TestConsole::completesFromTheTree() {
 void TestConsole::longAnswersAreBounded() {
     ConsoleText text;
     text.begin(QStringLiteral("get"));
-    text.add(ConsoleBlock::Output, QStringLiteral("one\ntw"));
-    text.add(ConsoleBlock::Output, QStringLiteral("o\n\nfour"));
+    text.add(text.latest(), ConsoleBlock::Output, QStringLiteral("one\ntw"));
+    text.add(text.latest(), ConsoleBlock::Output, QStringLiteral("o\n\nfour"));
     QCOMPARE(text.blocks().back().text, QStringLiteral("one\ntwo\n\nfour"));
-    text.add(ConsoleBlock::Output, QString(9'000'000, QLatin1Char('x')));
+    text.add(text.latest(), ConsoleBlock::Output, QString(9'000'000, QLatin1Char('x')));
     QVERIFY(text.blocks().back().text.size() < 2 * ConsoleText::kLineMost);
     int removed = 0;
-    for (int i = 0; i < 50'000; ++i) removed += text.add(ConsoleBlock::Output, QStringLiteral("line\n")).removed;
+    for (int i = 0; i < 50'000; ++i)
+        removed += text.add(text.latest(), ConsoleBlock::Output, QStringLiteral("line\n")).removed;
     QVERIFY(removed > 0);
     QCOMPARE(static_cast<int>(text.blocks().size()), ConsoleText::kBlocksMost);
 }
@@ -169,10 +170,10 @@ void TestConsole::whatOnlyEtcdctlHas() {
     // Without an event loop, the console does not notice that the command has ended.
     console.enter(QStringLiteral("txn --help"));
     for (int section = 0; section < 3; ++section) {
-        QVERIFY(console.check("get x").isEmpty());
+        QVERIFY(console.check("get x").isEmpty() && console.takesInput());
         console.enter({});
     }
-    QVERIFY(console.check("get x").value("reason").toString().contains("still running"));
+    QVERIFY(console.running() && !console.takesInput());
 }
 
 void TestConsole::mistypedLinesGetACorrection() {

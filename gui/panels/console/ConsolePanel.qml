@@ -22,7 +22,7 @@ Item {
 
     function focusInput() { input.forceActiveFocus() }
     function enter(line: string) {
-        if (!shell.running)
+        if (!shell.takesInput)
             shell.enter(line)
     }
 
@@ -216,7 +216,7 @@ Item {
         }
         TextLabel {
             width: parent.width
-            visible: text.length > 0 && !shell.running
+            visible: text.length > 0 && !shell.takesInput
             text: input.usage
             isData: true
             fixed: true
@@ -233,9 +233,9 @@ Item {
             objectName: "consoleInput"
             anchors { left: parent.left; right: cancel.visible ? cancel.left : parent.right; rightMargin: cancel.visible ? Theme.gap : 0 }
             readOnly: !shell.available || root.recorded  // it still takes the focus, so typing runs no shortcuts
-            passesClickerKeys: text.length === 0 && preeditText.length === 0
+            passesClickerKeys: text.trim().length === 0 && preeditText.length === 0
             opacity: readOnly ? 0.45 : 1
-            placeholderText: shell.running ? qsTr("Input (Ctrl+D ends it)")
+            placeholderText: shell.takesInput ? qsTr("Input (Ctrl+D ends it)")
                                            : qsTr("etcdctl or raftariumctl command")
             focus: true
 

@@ -90,16 +90,17 @@ void translateAdvice(QString& text) {
 }  // namespace
 
 ConsoleModel::~ConsoleModel() {
-    m_receipt.confirm();
     for (QProcess* reader : findChildren<QProcess*>()) {  // of the tree
         reader->disconnect(this);
         reader->kill();
         reader->waitForFinished(kPatienceMs);
     }
-    if (!m_process) return;
-    m_process->disconnect(this);
-    m_process->kill();
-    m_process->waitForFinished(kPatienceMs);
+    for (const Job& job : m_jobs) {
+        job.receipt.confirm();
+        job.process->disconnect(this);
+        job.process->kill();
+        job.process->waitForFinished(kPatienceMs);
+    }
 }
 
 int ConsoleModel::rowCount(const QModelIndex& parent) const { return parent.isValid() ? 0 : m_rows; }
@@ -175,19 +176,26 @@ void ConsoleModel::show(const ConsoleText::Change& change) {
     if (wasEmpty != (m_rows == 0)) emit emptyChanged();
 }
 
+ConsoleInput ConsoleModel::input() const {
+    if (m_jobs.empty() || !m_jobs.back().process || m_jobs.back().isCanceled) return ConsoleInput::none;
+    return consoleInputOf(m_jobs.back().process->arguments(), m_jobs.back().blankLines);
+}
+
+bool ConsoleModel::isInput(const QString& line) const {
+    if (input() != ConsoleInput::possible) return takesInput();
+    return !line.contains(u' ') || !m_tree.startsCommand(line);
+}
+
 void ConsoleModel::enter(const QString& line) {
-    // The line is not input for a command that was just canceled.
-    if (m_process && m_cancelled) {
-        m_process->kill();
-        m_process->waitForFinished(kPatienceMs);
-    }
-    if (m_process) {
-        if (m_earlyInput)
-            *m_earlyInput += line.toUtf8() + '\n';
+    if (isInput(line)) {
+        Job& job = m_jobs.back();
+        if (job.earlyInput)
+            *job.earlyInput += line.toUtf8() + '\n';
         else
-            m_process->write(line.toUtf8() + '\n');
-        m_blankLines += line.trimmed().isEmpty() ? 1 : 0;
-        show(m_text.add(ConsoleBlock::Input, line + QLatin1Char('\n')));
+            job.process->write(line.toUtf8() + '\n');
+        job.blankLines += line.trimmed().isEmpty() ? 1 : 0;
+        show(m_text.add(job.command, ConsoleBlock::Input, line + QLatin1Char('\n')));
+        if (!takesInput()) emit runningChanged();
         return;
     }
     QString command = line.trimmed();
@@ -199,40 +207,34 @@ void ConsoleModel::enter(const QString& line) {
     if (!line.startsWith(QLatin1Char(' ')) && (commands.isEmpty() || commands.last() != command))
         m_session->settings()->setTyped(commands << command);
     show(m_text.begin(command));
-    m_clock.start();
+    Job& job = m_jobs.emplace_back();
+    job.command = m_text.latest();
+    job.clock.start();
+    constexpr std::size_t kMaxJobs = 32;
+    if (m_jobs.size() > kMaxJobs)
+        return finish(job, true, tr("Too many commands are still running. Wait for them, or click Cancel."));
     if (const QString objection = m_session->actions()->whyNoCommand(command); !objection.isEmpty()) {
-        finish(true, objection);
+        finish(job, true, objection);
         return;
     }
     const auto words = control::shellWords(command.toStdString());
     if (!words) {
-        finish(true, say(words.error()));
+        finish(job, true, say(words.error()));
         return;
     }
     if (!isSavedCluster(*m_session) && !m_session->api()->reachable()) {  // it would go to the default endpoint
-        finish(true, tr("No member is reachable."));
+        finish(job, true, tr("No member is reachable."));
         return;
     }
     QStringList list;
     for (const std::string& word : *words) list.append(QString::fromStdString(word));
-    start(list);
+    start(job, list);
 }
 
 QVariantMap ConsoleModel::check(const QString& line) const {
     const QString reason = QStringLiteral("reason");
     const auto found = base::correctCommand(line.toStdString());
-    if (m_process && !m_cancelled) {
-        const QStringList arguments = m_process->arguments();
-        constexpr int kTxnSections = 3;  // each ends with a blank line
-        const bool readsCommands =
-            arguments.contains(QLatin1String("txn"))
-                ? m_blankLines < kTxnSections
-                : arguments.contains(QLatin1String("-i")) || arguments.contains(QLatin1String("--interactive"));
-        if (readsCommands) return correctionOf(found);
-        const bool readsValue = arguments.size() == 2 && arguments.front() == QLatin1String("put");
-        if (readsValue || !line.contains(u' ') || !m_tree.startsCommand(line)) return {};
-        return {{reason, tr("The previous command is still running. Wait for it, or click Cancel.")}};
-    }
+    if (isInput(line)) return input() == ConsoleInput::commands ? correctionOf(found) : QVariantMap();
     const CommandTree::Typo typo = m_tree.findTypo(found ? QString::fromStdString(found->line) : line);
     QVariantMap correction = correctionOf(found);
     if (typo.word.isEmpty()) return correction;
@@ -245,7 +247,7 @@ QStringList ConsoleModel::splitLines(const QString& pasted) const {
     QString text = pasted;
     text.replace(QLatin1String("\r\n"), QLatin1String("\n"));
     if (text.endsWith(u'\n')) text.chop(1);
-    if (running()) return text.split(u'\n');
+    if (takesInput()) return text.split(u'\n');
     QStringList lines{QString()};
     QChar quote;  // null outside quotes
     for (qsizetype i = 0; i < text.size(); ++i) {
@@ -266,37 +268,34 @@ QStringList ConsoleModel::splitLines(const QString& pasted) const {
     return lines;
 }
 
-void ConsoleModel::start(const QStringList& words) {
-    m_cancelled = false;
-    m_blankLines = 0;
-    for (QStringDecoder& decoder : m_decoders) decoder.resetState();
-    m_process = std::make_unique<QProcess>();
+void ConsoleModel::start(Job& job, const QStringList& words) {
+    job.process = std::make_unique<QProcess>();
     // The real etcdctl has no read-only mode, so raftariumctl runs every command on a read-only connection.
     const bool readOnly = m_session->api()->readOnly();
     const QString etcdctl = readOnly ? QString() : etcdctlFor(words.value(0));
     if (!readOnly) {  // a command that may write must not outlive the permission
-        connect(m_session->api(), &ClusterApi::endpointsChanged, m_process.get(), [this] {
-            if (m_session && m_session->api()->readOnly()) cancel();
+        connect(m_session->api(), &ClusterApi::endpointsChanged, job.process.get(), [this, command = job.command] {
+            const auto running = std::ranges::find(m_jobs, command, &Job::command);
+            if (running != m_jobs.end() && m_session && m_session->api()->readOnly()) cancel(*running);
         });
     }
     const bool oneEndpoint = runsSubcommand(words, "snapshot", "save") && m_session->api()->reachable();
-    m_process->setProcessEnvironment(environmentFor(*m_session, !etcdctl.isEmpty(), oneEndpoint));
-    connect(m_process.get(), &QProcess::readyReadStandardOutput, this, [this] { read(false); });
-    connect(m_process.get(), &QProcess::readyReadStandardError, this, [this] { read(true); });
-    connect(m_process.get(), &QProcess::finished, this, [this](int code, QProcess::ExitStatus how) {
-        read(false);
-        read(true);
+    job.process->setProcessEnvironment(environmentFor(*m_session, !etcdctl.isEmpty(), oneEndpoint));
+    connect(job.process.get(), &QProcess::readyReadStandardOutput, this, [this, &job] { read(job, false); });
+    connect(job.process.get(), &QProcess::readyReadStandardError, this, [this, &job] { read(job, true); });
+    connect(job.process.get(), &QProcess::finished, this, [this, &job](int code, QProcess::ExitStatus how) {
+        read(job, false);
+        read(job, true);
         const bool crashed = how == QProcess::CrashExit;
-        if (m_cancelled)  // a watch ends in no other way
-            finish(false, tr("Canceled."));
+        if (job.isCanceled)  // a watch ends in no other way
+            finish(job, false, tr("Canceled."));
         else
-            finish(code != 0 || crashed, crashed ? tr("The command was terminated by a signal.") : QString());
+            finish(job, code != 0 || crashed, crashed ? tr("The command was terminated by a signal.") : QString());
     });
-    connect(m_process.get(), &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
+    connect(job.process.get(), &QProcess::errorOccurred, this, [this, &job](QProcess::ProcessError error) {
         if (error == QProcess::FailedToStart)
-            finish(true, tr("The command could not be started: %1").arg(m_process->errorString()));
+            finish(job, true, tr("The command could not be started: %1").arg(job.process->errorString()));
     });
-    emit runningChanged();
     // The `cluster` commands ignore ETCDCTL_ENDPOINTS. The flag keeps them from changing a local cluster's store
     // instead.
     QStringList arguments = words;
@@ -305,33 +304,36 @@ void ConsoleModel::start(const QStringList& words) {
     });
     if (!isSavedCluster(*m_session) && words.contains(QLatin1String("cluster")) && !namesCluster && etcdctl.isEmpty())
         arguments.prepend(QLatin1String("--endpoints=") + m_session->api()->endpoints().join(u','));
-    m_process->setWorkingDirectory(Platform::sharedFolder());  // on a desktop, that of the app
-    m_process->setProgram(etcdctl.isEmpty() ? program() : etcdctl);
-    m_process->setArguments(arguments);
-    m_earlyInput.emplace();
-    m_endsInputEarly = false;
-    m_session->actions()->queue().add(
-        [self = QPointer(this), process = QPointer(m_process.get()), isOurs = etcdctl.isEmpty()] {
-            if (self && process && process == self->m_process.get()) self->launch(isOurs);
-        });
+    job.process->setWorkingDirectory(Platform::sharedFolder());  // on a desktop, that of the app
+    job.process->setProgram(etcdctl.isEmpty() ? program() : etcdctl);
+    job.process->setArguments(arguments);
+    job.earlyInput.emplace();
+    emit runningChanged();
+    m_session->actions()->queue().add([self = QPointer(this), command = job.command, isOurs = etcdctl.isEmpty()] {
+        if (!self) return;
+        const auto waiting = std::ranges::find(self->m_jobs, command, &Job::command);
+        if (waiting != self->m_jobs.end()) self->launch(*waiting, isOurs);
+    });
 }
 
 // The command has taken effect once it sends a receipt, prints a result or exits.
-void ConsoleModel::launch(bool sendsReceipt) {
-    if (sendsReceipt && m_session) m_receipt = m_session->actions()->queue().holdUntilReceipt();
-    const QByteArray input = std::exchange(m_earlyInput, std::nullopt).value_or(QByteArray());
-    m_process->start();
-    if (!m_process) return;  // it could not be started
-    m_process->write(input);
-    if (m_endsInputEarly) m_process->closeWriteChannel();
+void ConsoleModel::launch(Job& job, bool sendsReceipt) {
+    if (sendsReceipt && m_session) job.receipt = m_session->actions()->queue().holdUntilReceipt();
+    const QByteArray early = std::exchange(job.earlyInput, std::nullopt).value_or(QByteArray());
+    const bool endsInput = job.endsInputEarly;
+    QProcess& process = *job.process;
+    process.start();  // a failure ends the job
+    if (process.state() == QProcess::NotRunning) return;
+    process.write(early);
+    if (endsInput) process.closeWriteChannel();
 }
 
-void ConsoleModel::read(bool errors) {
-    m_process->setReadChannel(errors ? QProcess::StandardError : QProcess::StandardOutput);
+void ConsoleModel::read(Job& job, bool errors) {
+    job.process->setReadChannel(errors ? QProcess::StandardError : QProcess::StandardOutput);
     ConsoleText::Change all{m_rows, 0};
-    while (m_process->bytesAvailable() > 0) {
-        QString text = m_decoders[errors ? 1 : 0](m_process->read(kReadAtOnce));
-        if (!errors || text.contains(QLatin1Char(client::kReceiptByte))) m_receipt.confirm();
+    while (job.process->bytesAvailable() > 0) {
+        QString text = job.decoders[errors ? 1 : 0](job.process->read(kReadAtOnce));
+        if (!errors || text.contains(QLatin1Char(client::kReceiptByte))) job.receipt.confirm();
         if (errors && text.remove(QLatin1Char(client::kReceiptByte)).isEmpty()) continue;
         const bool isHint = errors && text == QLatin1String(clock::kPausedWarning);
         if (isHint)
@@ -339,7 +341,8 @@ void ConsoleModel::read(bool errors) {
                    u'\n';
         else if (errors)  // the command has failed at once, so it does not wait
             translateAdvice(text.remove(QLatin1String(clock::kPausedWarning)));
-        const auto change = m_text.add(isHint   ? ConsoleBlock::Input
+        const auto change = m_text.add(job.command,
+                                       isHint   ? ConsoleBlock::Input
                                        : errors ? ConsoleBlock::Error
                                                 : ConsoleBlock::Output,
                                        text);
@@ -348,30 +351,43 @@ void ConsoleModel::read(bool errors) {
     show(all);
 }
 
-void ConsoleModel::finish(bool failed, const QString& note) {
-    m_receipt.confirm();
-    m_earlyInput.reset();
-    if (m_process) m_process.release()->deleteLater();  // it may be what calls
-    if (!note.isEmpty()) show(m_text.add(failed ? ConsoleBlock::Error : ConsoleBlock::Input, note + QLatin1Char('\n')));
-    show(m_text.end(failed, durationText(m_clock.nsecsElapsed())));
+void ConsoleModel::finish(Job& job, bool failed, const QString& note) {
+    job.receipt.confirm();
+    if (job.process) {
+        job.process->disconnect(this);
+        job.process.release()->deleteLater();  // it may be what calls
+    }
+    const int command = job.command;
+    const QString took = durationText(job.clock.nsecsElapsed());
+    std::erase_if(m_jobs, [command](const Job& each) { return each.command == command; });
+    if (!note.isEmpty())
+        show(m_text.add(command, failed ? ConsoleBlock::Error : ConsoleBlock::Input, note + QLatin1Char('\n')));
+    show(m_text.end(command, failed, took));
     emit runningChanged();
 }
 
 void ConsoleModel::endInput() {
-    m_endsInputEarly = true;
-    if (m_process && !m_earlyInput) m_process->closeWriteChannel();
+    if (m_jobs.empty()) return;
+    Job& job = m_jobs.back();
+    job.endsInputEarly = true;
+    if (!job.earlyInput) job.process->closeWriteChannel();
 }
 
 void ConsoleModel::cancel() {
-    if (!m_process || m_cancelled) return;
-    if (m_earlyInput) return finish(false, tr("Canceled."));
-    m_cancelled = true;
-    m_process->terminate();
-    QTimer::singleShot(kPatienceMs, m_process.get(), [process = m_process.get()] { process->kill(); });
+    const auto newest = std::ranges::find(m_jobs.rbegin(), m_jobs.rend(), false, &Job::isCanceled);
+    if (newest != m_jobs.rend()) cancel(*newest);
+}
+
+void ConsoleModel::cancel(Job& job) {
+    if (std::exchange(job.isCanceled, true)) return;
+    if (job.earlyInput) return finish(job, false, tr("Canceled."));
+    job.process->terminate();
+    QTimer::singleShot(kPatienceMs, job.process.get(), [process = job.process.get()] { process->kill(); });
+    emit runningChanged();
 }
 
 void ConsoleModel::clear() {
-    if (m_process) return;
+    if (running()) return;
     beginResetModel();
     m_text.clear();
     m_rows = 0;
@@ -388,7 +404,7 @@ QString ConsoleModel::recall(int by, const QString& typed) {
 
 QVariantList ConsoleModel::completions(const QString& line) const {
     QVariantList all;
-    if (m_process) return all;
+    if (takesInput()) return all;
     for (const Completion& one : m_tree.complete(line))
         all.append(QVariantMap{{QStringLiteral("word"), one.word}, {QStringLiteral("text"), one.text}});
     if (line.contains(QLatin1Char(' '))) return all;

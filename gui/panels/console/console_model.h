@@ -3,12 +3,13 @@
 
 // The console: lines as they are typed after "raftariumctl", run by that program in a process of its own with this
 // cluster chosen, so that it prints exactly what a terminal shows. What only etcdctl has (txn, lock, user, ...) is run
-// by the real one, if it is installed. One command at a time; while it runs, what is typed is its input. Lives on the
-// GUI thread, and never waits.
+// by the real one, if it is installed. Commands start in the cluster's queue, and may then run side by side. What is
+// typed is input only for a command that reads it. Lives on the GUI thread, and never waits.
 #pragma once
 
 #include "cluster/client/receipt.h"
 #include "gui/panels/console/command_tree.h"
+#include "gui/panels/console/console_input.h"
 #include "gui/panels/console/console_text.h"
 #include "gui/session/models/followed_session.h"
 
@@ -20,6 +21,7 @@
 #include <QVariantList>
 #include <QtQml/qqmlregistration.h>
 
+#include <list>
 #include <memory>
 #include <optional>
 
@@ -30,6 +32,7 @@ class ConsoleModel : public QAbstractListModel {
     QML_ELEMENT
     Q_PROPERTY(raftarium::gui::Session* session READ session WRITE setSession NOTIFY sessionChanged REQUIRED)
     Q_PROPERTY(bool running READ running NOTIFY runningChanged)
+    Q_PROPERTY(bool takesInput READ takesInput NOTIFY runningChanged)
     Q_PROPERTY(bool available READ available NOTIFY sessionChanged)  // raftariumctl is installed
     Q_PROPERTY(bool empty READ empty NOTIFY emptyChanged)
 
@@ -53,7 +56,8 @@ public:
 
     Session* session() const { return m_session; }
     void setSession(Session* session);
-    bool running() const { return m_process != nullptr; }
+    bool running() const { return !m_jobs.empty(); }
+    bool takesInput() const { return input() != ConsoleInput::none; }
     bool available() const { return !program().isEmpty(); }
     bool empty() const { return m_text.blocks().empty(); }
 
@@ -65,7 +69,7 @@ public:
     // quotes. The input of a running command is split at every line break.
     Q_INVOKABLE QStringList splitLines(const QString& pasted) const;
     Q_INVOKABLE void endInput();  // as Ctrl+D in a terminal
-    Q_INVOKABLE void cancel();
+    Q_INVOKABLE void cancel();    // the newest command that is running
     Q_INVOKABLE void clear();
     // The command before (-1) or after (1) the one that was called up last; `typed` comes back after the newest. They
     // are remembered from one run to the next, but for those that begin with a space.
@@ -86,26 +90,33 @@ signals:
     void treeChanged();
 
 private:
+    struct Job {
+        int command = 0;                       // its number in the text
+        std::unique_ptr<QProcess> process;     // it starts when the cluster's queue reaches it
+        std::optional<QByteArray> earlyInput;  // typed until then
+        bool endsInputEarly = false, isCanceled = false;
+        int blankLines = 0;  // in its input
+        client::Receipt receipt;
+        QStringDecoder decoders[2]{QStringDecoder(QStringDecoder::Utf8), QStringDecoder(QStringDecoder::Utf8)};
+        QElapsedTimer clock;
+    };
+
     static QString program();
     void readTree();
-    void start(const QStringList& words);
-    void launch(bool sendsReceipt);
-    void read(bool errors);
-    void finish(bool failed, const QString& note);
+    ConsoleInput input() const;  // of the newest command
+    bool isInput(const QString& line) const;
+    void start(Job& job, const QStringList& words);
+    void launch(Job& job, bool sendsReceipt);
+    void read(Job& job, bool errors);
+    void cancel(Job& job);
+    void finish(Job& job, bool failed, const QString& note);
     void show(const ConsoleText::Change& change);
 
     FollowedSession m_session;
     ConsoleText m_text;
     int m_rows = 0;  // of its blocks, those that the view was told of
     CommandTree m_tree;
-    std::unique_ptr<QProcess> m_process;     // it starts when the cluster's queue reaches it
-    std::optional<QByteArray> m_earlyInput;  // typed until then
-    bool m_endsInputEarly = false;
-    client::Receipt m_receipt;
-    QStringDecoder m_decoders[2]{QStringDecoder(QStringDecoder::Utf8), QStringDecoder(QStringDecoder::Utf8)};
-    QElapsedTimer m_clock;
-    bool m_cancelled = false;
-    int m_blankLines = 0;  // in the running command's input
+    std::list<Job> m_jobs;
     int m_recalled = 0;    // back from the newest; 0: what is being typed
     QString m_typed;
 };
