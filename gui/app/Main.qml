@@ -182,6 +182,14 @@ T.ApplicationWindow {
         onTermClicked: term => guidance.explain(term)
         onOtherScreenRequested: (presenter.item as PresenterWindow)?.moveToNextScreen()
     }
+    // Only the stage offers Reopen.
+    Connections {
+        target: window.session
+        function onPhaseChanged() {
+            if (window.session.hasLostCluster)
+                workspaces.show(WorkspaceNavigator.Stage)
+        }
+    }
     Workspaces {
         id: workspaces
 

@@ -16625,8 +16625,8 @@
         <translation>同时撤销之后的修改吗？</translation>
     </message>
     <message>
-        <source>The current run has edits from Keys or writes from another program, and going back undoes them too. They are kept in a branch.</source>
-        <translation>当前的运行包含在“键”页面所做的修改或其他程序的写入，回退会把它们一并撤销。它们会保留在分支中。</translation>
+        <source>The current run has writes from Keys, the Console or another program, and going back undoes them too. They are kept in a branch.</source>
+        <translation>当前这次运行中有来自“键”工作区、控制台或其他程序的写入，回退会把它们一并撤销。它们会保留在一个分支里。</translation>
     </message>
     <message>
         <source>Go back</source>
@@ -25645,8 +25645,8 @@
         <translation>连不上任何成员。</translation>
     </message>
     <message>
-        <source>The previous command is still running. Wait for it, or click Cancel.</source>
-        <translation>上一条命令还在运行。请等它结束，或点击“取消”。</translation>
+        <source>Too many commands are still running. Wait for them, or click Cancel.</source>
+        <translation>仍在运行的命令太多了。请等它们结束，或点击“取消”。</translation>
     </message>
     <message>
         <source>“%1” is not a known command or flag. Did you mean:</source>
@@ -27176,8 +27176,8 @@
         <translation>这个连接是只读的。可以在集群菜单里允许写入。</translation>
     </message>
     <message>
-        <source>Nothing was sent, because the clients in this role are busy. Click a client to remove it.</source>
-        <translation>请求没有发出，因为这类客户端都在忙。点击一个客户端可以移除它。</translation>
+        <source>This request was not sent, because all of its clients are busy. Click a client to remove it.</source>
+        <translation>这个请求没有发出，因为可用的客户端都在忙。点击一个客户端可以移除它。</translation>
     </message>
     <message>
         <source>A lock’s client stays with its node.</source>

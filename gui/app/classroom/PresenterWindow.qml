@@ -279,7 +279,8 @@ ZoomedWindow {
                         // qmllint disable unqualified
                         command: window.commands.named(modelData)
                         text: modelData !== "pause" ? command?.title ?? ""
-                            : window.session.time.paused ? qsTr("Run") : qsTr("Pause")
+                            : window.session.time.paused && window.session.rewind.progressText.length === 0
+                            ? qsTr("Run") : qsTr("Pause")
                         // qmllint enable unqualified
                     }
                 }

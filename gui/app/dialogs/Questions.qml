@@ -91,9 +91,10 @@ Item {
         body: root.session.rewind.hasCutoff
               ? qsTr("Writes are not tracked while the cluster is not rewindable. If Keys or another program has "
                      + "written anything in that time, going back undoes that too. It is kept in a branch.")
-              : qsTr("The current run has edits from Keys or writes from another program, and going back undoes "
+              : qsTr("The current run has writes from Keys, the Console or another program, and going back undoes "
                      + "them too. They are kept in a branch.")
         yes: qsTr("Go back")
+        danger: true  // Space, which was meant to keep the cluster paused, must not confirm this
         onAccepted: root.session.rewind.confirmUndo(true)
         onRejected: root.session.rewind.confirmUndo(false)
     }

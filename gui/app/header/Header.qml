@@ -41,6 +41,8 @@ Item {
                  : files.kind === OfflineSource.DatabaseFile ? qsTr("%1 · database file").arg(name)
                  : files.kind === OfflineSource.WalFolder ? qsTr("%1 · WAL folder").arg(name)
                  : qsTr("%1 · data directory").arg(name)
+        if (session.hasLostCluster)
+            return name
         if (session.readShare < 1)
             return qsTr("%1 · recording, %2% loaded").arg(name).arg(Math.floor(100 * session.readShare))
         if (session.phase === Session.Replay)

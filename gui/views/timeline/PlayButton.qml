@@ -13,7 +13,8 @@ CommandButton {
 
     required property Session session
     property bool brief: false  // without the label
-    readonly property bool stands: session.time.paused
+    // During a rewind, a click keeps the cluster paused.
+    readonly property bool stands: session.time.paused && session.rewind.progressText.length === 0
 
     objectName: "pauseButton"
     implicitWidth: brief ? implicitHeight : longest.width + symbol.width + Theme.gap + 2 * Theme.gapLarge

@@ -6,6 +6,7 @@
 #include "cluster/client/users_client.h"
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/spec/temporary_marker.h"
+#include "gui/panels/console/console_model.h"
 #include "gui/panels/watches/watch_model.h"
 #include "tests/gui/free_play.h"
 #include "tests/gui/modes/mode_user.h"
@@ -219,6 +220,38 @@ private slots:
         QVERIFY(session.roster()->nameOf(session.history().live().clients.front().node) != leader);
     }
 
+    void aWaitingConsoleCommandHoldsUpNoOther() {
+        ModeUser user;
+        QVERIFY(startPaused(user));
+        gui::Session& session = user.session();
+        const QString follower = session.clients()->follower();
+        const observe::TimeNs beginNs = session.clusterNow();
+        gui::ConsoleModel console;
+        console.setSession(&session);
+        for (const QString& line : QStringList{"watch k", "put k 1", "put k 2", "cluster kill " + follower, "ptu k"})
+            console.enter(line);
+        AWAIT(session.summary()->stoppedNodes() == 1);
+        QTRY_COMPARE_WITH_TIMEOUT(receivedSince(session, beginNs).size(), 3, gui::kWithinMs);
+        const QStringList received = receivedSince(session, beginNs);
+        QVERIFY2(received[0].startsWith("1 at") && received[1].startsWith("2 at"), qPrintable(received.join('\n')));
+
+        // Each result appears under its own command.
+        const auto rows = [&console] {
+            QStringList all;
+            for (int row = 0; row < console.rowCount(); ++row)
+                if (console.index(row).data(gui::ConsoleModel::KindRole) != gui::ConsoleModel::Input)
+                    all << console.index(row).data().toString().simplified();
+            return all.join('|');
+        };
+        user.run("pause");
+        QTRY_VERIFY2_WITH_TIMEOUT(rows().startsWith("watch k|PUT k 1 PUT k 2|put k 1|OK|put k 2|OK|cluster kill"),
+                                  qPrintable(rows()), gui::kWithinMs);
+        AWAIT(rows().contains("ptu k|Error"));
+        AWAIT(console.match(console.index(0), gui::ConsoleModel::RunningRole, true, -1, Qt::MatchExactly).size() == 1);
+        console.cancel();
+        AWAIT(!console.running());
+    }
+
     void aWatchSeesTheWriteAfterIt() {
         ModeUser user;
         QVERIFY(startFast(user, {"--nodes", "3"}));
@@ -387,6 +420,7 @@ private slots:
         // The window opens a cluster at this pace without lockstep, which the crash has left on in the clock's file.
         user.session().actions()->setPace("etcd");
         AWAIT(!user.session().actions()->busy());
+        user.window()->setProperty("workspace", "keys");
         supervisor.kill();
         AWAIT(user.session().hasLostCluster());
         VERIFY_LAYOUT("stopped");

@@ -275,7 +275,8 @@ void StageClients::send(Kind kind, const QString& node) {
     request.client = chooseClient(request, node.isEmpty());
     if (request.client.isEmpty())
         return m_actions.say(
-            tr("Nothing was sent, because the clients in this role are busy. Click a client to remove it."), {}, true);
+            tr("This request was not sent, because all of its clients are busy. Click a client to remove it."), {},
+            true);
     submit(request);
 }
 
