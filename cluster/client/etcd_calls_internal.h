@@ -112,7 +112,6 @@ base::Result<Response> callEtcd(Endpoints& endpoints, const ClientOptions& optio
                     if (options.requestKey != 0)
                         context.AddMetadata(telemetry::kRequestKeyMetadata, std::to_string(options.requestKey));
                     if (options.onSend) options.onSend();
-                    const std::stop_callback cancel(options.stop, [&context] { context.TryCancel(); });
                     if (!turn) return (*stub.*method)(&context, request, &response);
                     turn->await(clock, options.stop);
                     return callWithReceipt((*endpoint)->channel, context, request, response, Receipt::awaited([&] {
@@ -120,7 +119,7 @@ base::Result<Response> callEtcd(Endpoints& endpoints, const ClientOptions& optio
                                                receipt.confirm();
                                            }));
                 },
-                kAnybodyMayAsk<Request>, &stopped, clock);
+                kAnybodyMayAsk<Request>, &stopped, clock, options.stop);
         };
         const bool isRemoteRead = options.background && endpoints.group() && retry != Retry::writes;
         const grpc::Status status = isRemoteRead ? endpoints.session().unlessDenied(callName(request), send) : send();

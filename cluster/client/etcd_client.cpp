@@ -281,7 +281,7 @@ private:
                 (void)stream->Finish();
                 return grpc::Status::OK;
             },
-            false, nullptr, clock());
+            false, nullptr, clock(), m_options.stop);
         if (!status.ok()) return errorOf(status, endpoint.target);
         if (!answered)
             return base::sayError(

@@ -86,22 +86,24 @@ bool Session::mayRepeat(std::string_view text) const {
     return given() && (refusal == ApiError::invalidAuthToken || refusal == ApiError::userEmpty);
 }
 
-grpc::Status Session::begin(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs) {
+grpc::Status Session::begin(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs,
+                            const std::stop_token& cancel) {
     const auto asked = [this] {
         const std::lock_guard lock(m_token->mutex);
         return m_token->requested;
     };
     if (!given() || asked()) return grpc::Status::OK;
     const std::lock_guard one(m_token->renewing);
-    return asked() ? grpc::Status::OK : authenticate(channel, timeoutMs);
+    return asked() ? grpc::Status::OK : authenticate(channel, timeoutMs, cancel);
 }
 
 // A login needs a quorum too. It changes nothing, so it is repeated for as long as a slow clock allows.
 grpc::Status Session::beginWithin(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs,
-                                  const clock::ClusterClock& clock, const std::atomic<bool>* stop) {
+                                  const clock::ClusterClock& clock, const std::atomic<bool>* stop,
+                                  const std::stop_token& cancel) {
     const base::Nanoseconds deadlineNs = clock.monotonicNow() + timeoutMs * base::kMillisecond;
     while (true) {
-        grpc::Status status = begin(channel, timeoutMs);
+        grpc::Status status = begin(channel, timeoutMs, cancel);
         const bool timedOut = status.error_code() == grpc::StatusCode::DEADLINE_EXCEEDED;
         if (!timedOut || !clock.isShared() || clock.hasReached(deadlineNs) || (stop != nullptr && *stop)) return status;
     }
@@ -113,10 +115,12 @@ grpc::Status Session::renew(const std::shared_ptr<grpc::Channel>& channel, std::
     return begin(channel, timeoutMs);
 }
 
-grpc::Status Session::authenticate(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs) {
+grpc::Status Session::authenticate(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs,
+                                   const std::stop_token& cancel) {
     awaitTurn();
     grpc::ClientContext context;
     limit(context, timeoutMs > 0 ? timeoutMs : kAskWithinMs);
+    const std::stop_callback cancelCall(cancel, [&context] { context.TryCancel(); });
     if (m_several) requireLeader(context);
     etcdserverpb::AuthenticateRequest request;
     request.set_name(m_user);

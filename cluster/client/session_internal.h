@@ -21,6 +21,7 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <stop_token>
 #include <string>
 #include <string_view>
 
@@ -69,7 +70,8 @@ public:
     void awaitTurn(const std::atomic<bool>* stop = nullptr) const;
 
     // Asks this server for a token, unless one was asked for before. The error is that of Authenticate.
-    grpc::Status begin(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs);
+    grpc::Status begin(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs,
+                       const std::stop_token& cancel = {});
     std::string token() const;  // empty where users are not checked
     // A rejected token is not sent again, because etcd logs a warning each time. The next begin() logs in.
     void discard(const std::string& rejected);
@@ -86,18 +88,20 @@ public:
 
     // Runs `call` with a context that has the token and the time limit (0: none); once more if another token may help.
     // What anybody may ask needs none: it is answered also while nobody leads, when no token can be had. The time
-    // limit follows `clock`.
+    // limit follows `clock`. `cancel` ends the login and the call, which would otherwise wait through a pause.
     template <typename Call>
     grpc::Status run(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs, const Call& call,
                      bool anybodyMayAsk = false, const std::atomic<bool>* stop = nullptr,
-                     const clock::ClusterClock& clock = *clock::ClusterClock::realTime()) {
+                     const clock::ClusterClock& clock = *clock::ClusterClock::realTime(),
+                     const std::stop_token& cancel = {}) {
         if (!anybodyMayAsk)
-            if (grpc::Status known = beginWithin(channel, timeoutMs, clock, stop); !known.ok()) return known;
+            if (grpc::Status known = beginWithin(channel, timeoutMs, clock, stop, cancel); !known.ok()) return known;
         for (bool again = true;; again = false) {
             awaitTurn(stop);
             const std::string used = anybodyMayAsk ? validToken() : token();
             grpc::ClientContext context;
             add(context, used);
+            const std::stop_callback cancelCall(cancel, [&context] { context.TryCancel(); });
             grpc::Status status = callWithin(context, timeoutMs, clock, call);
             if (status.ok() || !again || !mayRepeat(status.error_message())) return status;
             if (grpc::Status known = renew(channel, timeoutMs, used); !known.ok()) return known;
@@ -125,9 +129,11 @@ public:
 private:
     bool given() const { return !m_user.empty() && !m_password.empty(); }
     grpc::Status beginWithin(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs,
-                             const clock::ClusterClock& clock, const std::atomic<bool>* stop);
+                             const clock::ClusterClock& clock, const std::atomic<bool>* stop,
+                             const std::stop_token& cancel);
     static void limit(grpc::ClientContext& context, std::int64_t timeoutMs);
-    grpc::Status authenticate(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs);
+    grpc::Status authenticate(const std::shared_ptr<grpc::Channel>& channel, std::int64_t timeoutMs,
+                              const std::stop_token& cancel);
 
     const std::string m_user, m_password;
     const bool m_several, m_isReadOnly;

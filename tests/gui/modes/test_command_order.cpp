@@ -16,6 +16,7 @@
 #include <QSignalSpy>
 #include <QTest>
 
+#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <thread>
@@ -391,6 +392,38 @@ private slots:
             }
             QVERIFY(cluster->clock()->isPaused());
         }
+    }
+
+    // Quit cancels the clients and waits for them.
+    void aKeepaliveAndALoginCanBeCanceledDuringAPause() {
+        const ModeUser user;
+        std::atomic<int> waiting = 0;
+        std::vector<std::jthread> callers;
+        Supervisor supervisor;
+        QVERIFY(supervisor.start(user, {"--pace", "etcd"}));
+        const std::shared_ptr cluster = control::joinCluster("shared").value();
+        const std::vector<control::NodeSpec> nodes = cluster->status().spec.nodes;
+        const std::int64_t lease = client::EtcdClient::create({{nodes.front().clientUrl()}})->leaseGrant(60).value().id;
+        QVERIFY(cluster->apply(control::StopClock{}).ok());
+        for (const control::NodeSpec& node : nodes) {
+            for (const char* login : {"", "root"}) {
+                const auto receipt = client::Receipt::awaited();
+                ++waiting;
+                callers.emplace_back([&waiting, cluster, node, lease, login, receipt](const std::stop_token& stop) {
+                    const client::Receipt::Scope scope(receipt);
+                    client::ClientOptions options{.endpoints = {node.clientUrl()}, .requestTimeoutMs = 3'600'000};
+                    options.credentials.user = options.credentials.password = login;
+                    options.stop = stop;
+                    options.clock = cluster->clock();
+                    (void)client::EtcdClient::create(options)->leaseKeepAliveOnce(lease);
+                    --waiting;
+                });
+                receipt.await(*cluster->clock());
+            }
+        }
+        QVERIFY(waiting >= 2);  // the followers need their leader
+        for (std::jthread& caller : callers) caller.request_stop();
+        AWAIT(waiting == 0);
     }
 
     void lettersGoToTheVisibleConsole() {
