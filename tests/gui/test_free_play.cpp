@@ -174,7 +174,7 @@ private slots:
         QVERIFY(user.session().actions()->cluster()->apply(control::SlowDisk{"n1", 60'000}).ok());  // the writes wait
         for (int i = 0; i < 4; ++i) user.session().clients()->send(gui::StageClients::Write);
         AWAIT(user.session().actions()->queue().isIdle());
-        QVERIFY(notices.last().first().toString().startsWith("Nothing was sent"));
+        QVERIFY(notices.last().first().toString().startsWith("This request was not sent"));
         user.session().actions()->act(control::HealDisk{"n1"});
         AWAIT(user.session().view().clients.front().count == 3);
     }

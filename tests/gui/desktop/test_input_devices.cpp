@@ -118,8 +118,14 @@ private slots:
         }
         const QSignalSpy notices(user.session().actions(), &gui::Actions::toast);
         user.run("write");
+        // N goes through the messages on the screen, which change for as long as the stage is still moving.
+        const auto showsPausedMoment = [&session = user.session()] {
+            const auto hasEvents = std::make_shared<bool>(false);
+            session.actions()->afterEvents([hasEvents] { *hasEvents = true; });
+            return eventually([&] { return *hasEvents && session.player()->atNs() >= session.history().endNs(); });
+        };
         QVERIFY(eventually([&] {
-            if (!user.session().actions()->queue().isIdle()) return false;
+            if (!user.session().actions()->queue().isIdle() || !showsPausedMoment()) return false;
             if (user.stage().messages().size() >= 2) return true;
             user.run("step");
             return false;
