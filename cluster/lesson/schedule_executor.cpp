@@ -194,12 +194,19 @@ base::Status ScheduleExecutor::resolveMessage(const schedule::Step& step, labora
     }
     outcome.message = message->key;
     const bool arrives = step.act == schedule::Act::arrives;
-    const observe::TimeNs arrivalNs = m_cluster->clock().monotonicNow() + m_messageNs;
+    const observe::TimeNs earliestNs = m_cluster->clock().monotonicNow() + m_messageNs;
     const auto resolved =
         m_cluster->nodeCalls().resolveHeld({choice.from, message->key.counter, message->key.incarnation},
                                            arrives ? observe::HeldAction::deliver : observe::HeldAction::drop);
     if (!resolved) return resolved.error();
-    return arrives ? m_cluster->sleepUntil(arrivalNs) : base::Status();
+    if (!arrives) return {};
+    // The node released the message at some time during the call. Sleeping until the latest arrival could last forever,
+    // because Step stops the clock at the actual one.
+    const observe::TimeNs latestNs = m_cluster->clock().monotonicNow() + m_messageNs;
+    if (auto slept = m_cluster->sleepUntil(earliestNs); !slept) return slept;
+    // After a slow call, cover the rest in one leap, because settling advances only a millisecond at a time.
+    const observe::TimeNs restNs = latestNs - m_cluster->clock().monotonicNow();
+    return restNs > base::kMillisecond ? m_cluster->settle(restNs) : base::Status();
 }
 
 base::Status ScheduleExecutor::startNode(const std::string& name, laboratory::StepOutcome& outcome) {
