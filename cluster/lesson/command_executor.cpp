@@ -131,13 +131,19 @@ CommandResult CommandExecutor::execute(Command command) {
     // A node may still be starting, or an election may be in progress.
     const clock::ClusterClock& clock = *m_cluster->clock();
     const base::Nanoseconds deadlineNs = clock.monotonicNow() + m_retryForMs * base::kMillisecond;
+    const std::optional<Command> grant = std::exchange(m_lastGrant, std::nullopt);
     while (true) {
         const auto response = executeOnce(command, timeoutMsOf(command));
         if (response) {
+            if (command.request<requests::Grant>()) m_lastGrant = command;
             CommandResult result{{}, {}, response->revision, {}, std::exchange(m_caption, {})};
             if (!command.resultName.empty()) result.named[command.resultName] = response->value;
             return result;
         }
+        // If the computer stalls, a short lease can expire before the command after its grant uses it.
+        if (grant && !command.refused && isApiError(response.error(), base::ApiError::leaseNotFound) &&
+            !clock.hasReached(deadlineNs) && executeOnce(*grant, kResponseTimeoutMs))
+            continue;
         if (!shouldRetry(command, response.error()) || m_stoppedClock || clock.hasReached(deadlineNs))
             return {response.error(), {}};
         clock.sleepUntil(clock.monotonicNow() + kRetryIntervalNs);

@@ -62,6 +62,7 @@ private:
     std::optional<PlaySchedule> m_played;  // the schedule that is in progress, and how far
     observe::MaybeViolation m_broken;      // by those steps
     base::LocalizedText m_caption;         // of the last one, in an experiment
+    std::optional<Command> m_lastGrant;    // if the previous command granted a lease
     std::string m_rootPassword;            // if the lesson has created that user
     bool m_stoppedClock = false;           // by one of these commands, as opposed to the teacher
     bool m_stalled = false;                // the lesson has stalled background work on a node

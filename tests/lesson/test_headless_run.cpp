@@ -89,6 +89,27 @@ steps:
         QVERIFY2(answers.ok(), answers ? "" : answers.error().text.c_str());
     }
 
+    void aLeaseThatExpiresBeforeTheNextCommandIsGrantedAgain() {
+        const auto late = lesson::parseLesson(R"yaml(
+title: T
+about: A
+cluster: {nodes: 1}
+steps:
+  - wait: calm
+  - do: ["at n1 grant 1 as short", {until: "leases(n1) == 0"}, "at n1 put x 1 --lease {short}"]
+    wait: "deleted(n1, 'x') > 0"
+    say: The key expired with its lease
+  - do: ["at n1 grant 1 as gone", {until: "leases(n1) == 0"}, {refused: "at n1 put y 1 --lease {gone}"}]
+    say: A lesson can still show that an expired lease is rejected
+)yaml",
+                                              "late.yaml", "late", lesson::Languages::oneIsEnough);
+        QVERIFY2(late.ok(), late ? "" : late.error().text.c_str());
+        lesson::HeadlessOptions options;
+        options.nodeProgram = nodeProgram();
+        const auto answers = lesson::runHeadless(*late, options);
+        QVERIFY2(answers.ok(), answers ? "" : answers.error().text.c_str());
+    }
+
 private:
     static std::string nodeProgram() { return qEnvironmentVariable("RAFTARIUM_BIN").toStdString() + "/raftarium-node"; }
 
