@@ -23,6 +23,7 @@ set(RAFTARIUM_ENVIRONMENT "" CACHE PATH "The conda environment that ./dev chose 
 set(RAFTARIUM_TOOLCHAIN "" CACHE STRING "The compiler and CMake that ./dev chose for this build")
 
 include(GNUInstallDirs)
+# Our own CMake modules are in packaging/cmake: the libraries that we need, ccache and unity builds, and what is optimized.
 include(packaging/cmake/dependencies.cmake)
 include(packaging/cmake/compiler_cache.cmake)
 include(packaging/cmake/optimization.cmake)

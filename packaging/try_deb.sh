@@ -65,7 +65,7 @@ inside --user raftariumctl lesson run election > /dev/null
 inside --user raftariumctl schedule play two-leaders > /dev/null
 step "ran a lesson and a schedule"
 
-install -m 644 "$(dirname "$0")/../tests/exercise/recordings/split-vote.raftrace" "$root/home/student/vote.raftrace"
+install -m 644 "$(dirname "$0")/../tests/teaching/exercise/recordings/split-vote.raftrace" "$root/home/student/vote.raftrace"
 inside --user raftariumctl trace page /home/student/vote.raftrace -o - >"$log"
 grep -q '<figure class="wide"><svg' "$log" || fail "the exported page has no pictures"
 step "exported a page with pictures, without a display"

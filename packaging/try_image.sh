@@ -66,5 +66,5 @@ WRAPPER
 done
 chmod +x "$work"/bin/*
 # The image listens on all addresses, so the tests get a network of their own.
-CI=true RAFTARIUM_BIN=$work/bin unshare --net sh -ec 'ip link set lo up; /usr/bin/python3 -B tests/web/test_web.py -v TestGuard TestTab'
+CI=true RAFTARIUM_BIN=$work/bin unshare --net sh -ec 'ip link set lo up; /usr/bin/python3 -B tests/web/vnc/test_web.py -v TestGuard TestTab'
 step "passed the browser tests"

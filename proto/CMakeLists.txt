@@ -26,7 +26,7 @@ endforeach()
 # Names of users, roles and members are whatever bytes a client sent: etcd's members and clients do not ask for UTF-8, while
 # C++ refuses a whole message that has a proto3 string without it. So the code of etcd's messages is generated from copies whose
 # strings are bytes, which is the same on the wire and for whoever uses the classes; their headers are those of the files
-# themselves. An option without any effect marks these fields (cluster/rpc/api/message_schema.h).
+# themselves. An option without any effect marks these fields (cluster/server/rpc/api/message_schema.h).
 set(AS_BYTES ${CMAKE_BINARY_DIR}/proto_as_bytes)
 foreach(file IN LISTS MESSAGE_PROTOS)
   if(NOT file MATCHES "^proto/etcd/")

@@ -111,7 +111,9 @@ function(raftarium_tests folder)
   endforeach()
 endfunction()
 
-foreach(area support ports base clock tls raft mvcc auth telemetry wire storage node rpc observe page classroom inspect client evidence control plan schedule laboratory lesson exercise course input tools fuzz conformance sim e2e gui web bench layers build)
+foreach(area support ports common/base common/clock common/tls server/raft server/mvcc server/auth common/telemetry server/wire
+    server/storage server/node server/rpc observe web/page web/classroom inspect control/client control/evidence control control/plan
+    teaching/schedule teaching/laboratory teaching/lesson teaching/exercise teaching/course input tools fuzz conformance sim e2e gui
+    web/vnc bench layers build control/proxy)
   add_subdirectory(${area})
 endforeach()
-add_subdirectory(proxy)

@@ -4,8 +4,8 @@
 // What a cluster and its processes are at one moment.
 #pragma once
 
-#include "cluster/base/text.h"
-#include "cluster/clock/cluster_clock.h"
+#include "cluster/common/base/text.h"
+#include "cluster/common/clock/cluster_clock.h"
 #include "cluster/control/spec/cluster_spec.h"
 #include "cluster/observe/event.h"
 

@@ -5,7 +5,7 @@
 // processes; everybody else acts through its socket. Connecting gives the same interface either way.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/action/action.h"
 #include "cluster/control/cluster_status.h"
 #include "cluster/control/event_marker.h"

@@ -3,10 +3,10 @@
 
 #include "cluster/control/engine.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/base/other_users.h"
-#include "cluster/client/etcd_client.h"
-#include "cluster/client/users_client.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/other_users.h"
+#include "cluster/control/client/etcd_client.h"
+#include "cluster/control/client/users_client.h"
 #include "cluster/control/etcd_program.h"
 #include "cluster/control/fd.h"
 #include "cluster/control/spec/paths.h"

@@ -3,7 +3,7 @@
 
 #include "cluster/control/etcd_program.h"
 
-#include "cluster/base/version.h"
+#include "cluster/common/base/version.h"
 #include "cluster/control/fd.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/supervisor/launcher.h"

@@ -4,8 +4,8 @@
 // These functions find and check an installed etcd program, and describe the settings that etcd can run with.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/base/text.h"
+#include "cluster/common/base/result.h"
+#include "cluster/common/base/text.h"
 #include "cluster/control/spec/pace.h"
 
 #include <optional>

@@ -3,7 +3,7 @@
 
 #include "cluster/control/json_text.h"
 
-#include "cluster/base/json_limits.h"
+#include "cluster/common/base/json_limits.h"
 
 #include <algorithm>
 

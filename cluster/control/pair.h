@@ -6,7 +6,7 @@
 // messages, its copies, its end.
 #pragma once
 
-#include "cluster/client/receipt.h"
+#include "cluster/control/client/receipt.h"
 #include "cluster/control/controller.h"
 
 #include <future>

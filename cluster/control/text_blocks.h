@@ -5,9 +5,9 @@
 // UTF-8, a block at a time, so that a large one needs no memory.
 #pragma once
 
-#include "cluster/archive/file_use.h"
-#include "cluster/base/result.h"
-#include "cluster/base/text_encoding.h"
+#include "cluster/common/archive/file_use.h"
+#include "cluster/common/base/result.h"
+#include "cluster/common/base/text_encoding.h"
 
 #include <istream>
 #include <optional>

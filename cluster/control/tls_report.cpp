@@ -3,7 +3,7 @@
 
 #include "cluster/control/tls_report.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"

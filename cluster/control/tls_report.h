@@ -5,7 +5,7 @@
 // the files as they are now; blocks.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/spec/cluster_spec.h"
 
 #include <cstdint>

@@ -4,7 +4,7 @@
 // These functions decide whether an action is currently possible on a cluster, and explain why if it is not.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/action/action.h"
 #include "cluster/control/cluster_status.h"
 

@@ -4,7 +4,7 @@
 // These functions explain which actions etcd does not support. Callers use whyNot() in why_not.h, which includes them.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/action/action.h"
 #include "cluster/control/cluster_status.h"
 

@@ -4,7 +4,7 @@
 // Long reads of a data directory report their progress through a callback, which can also cancel them.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <cstdint>
 #include <functional>

@@ -4,7 +4,7 @@
 // These plain values describe a store that was opened from files (see offline_store.h).
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 
 #include <array>
 #include <cstddef>

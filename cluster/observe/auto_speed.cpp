@@ -3,10 +3,10 @@
 
 #include "cluster/observe/auto_speed.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/telemetry/parts.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/store_comparison.h"
-#include "cluster/telemetry/parts.h"
 
 #include <algorithm>
 #include <optional>

@@ -3,8 +3,8 @@
 
 #include "cluster/observe/availability.h"
 
+#include "cluster/common/telemetry/hanging_disk.h"
 #include "cluster/observe/link_faults.h"
-#include "cluster/telemetry/hanging_disk.h"
 
 #include <algorithm>
 

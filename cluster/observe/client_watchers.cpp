@@ -3,7 +3,7 @@
 
 #include "cluster/observe/client_watchers.h"
 
-#include "cluster/telemetry/app_watch.h"
+#include "cluster/common/telemetry/app_watch.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 // This function writes a transaction's condition as `etcdctl txn` does. The caller shortens its key and its value.
 #pragma once
 
-#include "cluster/telemetry/operation.h"
+#include "cluster/common/telemetry/operation.h"
 
 #include <array>
 #include <string>

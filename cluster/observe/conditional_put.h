@@ -4,7 +4,7 @@
 // A transaction that only puts one key, as a lock does, is named after that put.
 #pragma once
 
-#include "cluster/telemetry/operation.h"
+#include "cluster/common/telemetry/operation.h"
 
 namespace raftarium::observe {
 

@@ -5,7 +5,7 @@
 // entries be compared across runs all the same.
 #pragma once
 
-#include "cluster/telemetry/operation.h"
+#include "cluster/common/telemetry/operation.h"
 
 namespace raftarium::observe {
 

@@ -5,7 +5,7 @@
 // cards and the WAL workspace all ask them, so they cannot disagree. inspect/wal/record_fate.h adds what files show.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/observe/cluster_state.h"
 
 #include <optional>

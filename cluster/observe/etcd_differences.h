@@ -4,7 +4,7 @@
 // These are the deliberate differences from etcd that can be seen on the stage. Captions and the feed point them out.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/observe/cluster_state.h"
 
 #include <array>

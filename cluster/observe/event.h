@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The telemetry values that the reducer, the feed and the views work on (cluster/telemetry), by their short names.
+// The telemetry values that the reducer, the feed and the views work on (cluster/common/telemetry), by their short names.
 #pragma once
 
-#include "cluster/telemetry/event.h"
+#include "cluster/common/telemetry/event.h"
 
 namespace raftarium::observe {
 

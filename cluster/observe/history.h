@@ -4,7 +4,7 @@
 // All events so far, with checkpoints: the state at any instant in bounded time, forwards and backwards.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/observe/cluster_state.h"
 #include "cluster/observe/executor.h"
 #include "cluster/observe/flight.h"

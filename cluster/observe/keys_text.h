@@ -4,8 +4,8 @@
 // These functions name a key, a prefix such as "notes/*", or a range, for the stage and its captions.
 #pragma once
 
-#include "cluster/base/byte_text.h"
-#include "cluster/telemetry/operation_text.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/telemetry/operation_text.h"
 
 #include <string>
 #include <string_view>

@@ -5,7 +5,7 @@
 // Captions and the cards of messages point them out.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 
 namespace raftarium::observe::paper {
 

@@ -6,7 +6,7 @@
 // action of its own.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/observe/cluster_state.h"
 
 #include <cstdint>

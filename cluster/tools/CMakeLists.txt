@@ -18,7 +18,7 @@ target_precompile_headers(raftarium_node_program REUSE_FROM raftarium_messages)
 add_executable(raftarium-node node_main.cpp)
 target_link_libraries(raftarium-node PRIVATE raftarium_node_program raftarium_warnings)
 
-# The node without a rule, to show what breaks then. Only this program contains the seeded bugs (cluster/raft/mutant.h).
+# The node without a rule, to show what breaks then. Only this program contains the seeded bugs (cluster/server/raft/mutant.h).
 file(GLOB RAFTARIUM_MUTANT_SOURCES CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} mutant/*.cpp)
 add_executable(raftarium-node-mutant ${RAFTARIUM_MUTANT_SOURCES})
 raftarium_use_mutants(raftarium-node-mutant)

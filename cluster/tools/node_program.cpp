@@ -3,16 +3,16 @@
 
 #include "cluster/tools/node_program.h"
 
-#include "cluster/base/commit.h"
-#include "cluster/node/config/parse_config.h"
-#include "cluster/node/members/membership_rules.h"
-#include "cluster/node/node.h"
-#include "cluster/rpc/edge/listen_sockets.h"
-#include "cluster/rpc/node_servers.h"
-#include "cluster/rpc/peers/initial_check.h"
-#include "cluster/rpc/peers/join_cluster.h"
-#include "cluster/rpc/peers/own_urls.h"
-#include "cluster/rpc/peers/peer_transport.h"
+#include "cluster/common/base/commit.h"
+#include "cluster/server/node/config/parse_config.h"
+#include "cluster/server/node/members/membership_rules.h"
+#include "cluster/server/node/node.h"
+#include "cluster/server/rpc/edge/listen_sockets.h"
+#include "cluster/server/rpc/node_servers.h"
+#include "cluster/server/rpc/peers/initial_check.h"
+#include "cluster/server/rpc/peers/join_cluster.h"
+#include "cluster/server/rpc/peers/own_urls.h"
+#include "cluster/server/rpc/peers/peer_transport.h"
 
 #include <atomic>
 #include <cerrno>

@@ -5,8 +5,8 @@
 // cannot run (with a message that says why), and 2 for invalid flags.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/node/config/config.h"
+#include "cluster/common/base/result.h"
+#include "cluster/server/node/config/config.h"
 
 #include <functional>
 #include <string>

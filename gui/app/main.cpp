@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/base/commit.h"
-#include "cluster/base/version.h"
+#include "cluster/common/base/commit.h"
+#include "cluster/common/base/version.h"
 #include "gui/app/startup/app_icon.h"
 #include "gui/app/startup/application.h"
 #include "gui/app/startup/display_search.h"

@@ -5,8 +5,8 @@
 // access is not asked again until the credentials change. Use it on one thread at a time.
 #pragma once
 
-#include "cluster/client/denial.h"
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/denial.h"
+#include "cluster/control/client/etcd_client.h"
 #include "gui/session/models/node_knowledge.h"
 
 #include <map>

@@ -6,8 +6,8 @@
 // The first is what `raftariumctl commands` prints. A template is a page, man(7), with @VERSION@ and the lines
 // @OPTIONS@ and @COMMANDS@, which are filled from the table that the program itself has.
 
-#include "cluster/base/version.h"
-#include "cluster/node/config/flag_table.h"
+#include "cluster/common/base/version.h"
+#include "cluster/server/node/config/flag_table.h"
 #include "cluster/tools/manual/completion.h"
 #include "cluster/tools/manual/man_page.h"
 #ifdef RAFTARIUM_HAS_GUI

@@ -5,7 +5,7 @@
 // how long a rewind takes.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <string>
 

@@ -3,7 +3,7 @@
 
 // Our node, real etcd 3.4 and real etcd 3.5, in turn, under the same load; one table of ratios.
 // Usage: ./dev bench [--only put] ...
-#include "cluster/load/load.h"
+#include "cluster/control/load/load.h"
 #include "tests/bench/clock_cost.h"
 #include "tests/bench/given_logs_cost.h"
 #include "tests/bench/history_cost.h"

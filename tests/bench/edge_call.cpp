@@ -2,10 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // What a gRPC call that does nothing costs the client port, without the system calls for its bytes.
-#include "cluster/rpc/edge/grpc_stream.h"
-#include "cluster/rpc/edge/grpc_unary.h"
-#include "cluster/rpc/edge/http2_session.h"
-#include "cluster/rpc/edge/request_opener.h"
+#include "cluster/server/rpc/edge/grpc_stream.h"
+#include "cluster/server/rpc/edge/grpc_unary.h"
+#include "cluster/server/rpc/edge/http2_session.h"
+#include "cluster/server/rpc/edge/request_opener.h"
 
 #include <benchmark/benchmark.h>
 #include <cstdint>

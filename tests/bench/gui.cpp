@@ -4,7 +4,7 @@
 // ./dev bench gui: what the app can take in and find again: events a second, memory an event, the time of a seek in a
 // million events. Times are processor times, which other programs disturb little. Without a window; what a frame costs
 // is measured by show_synthetic.
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "gui/session/models/session.h"
 #include "tests/bench/resident_memory.h"
 #include "tests/observe/synthetic_cluster.h"

@@ -3,9 +3,9 @@
 
 #include "tests/bench/heartbeat_probe.h"
 
-#include "cluster/base/clock.h"
-#include "cluster/base/coding.h"
-#include "cluster/client/etcd_client.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/control/client/etcd_client.h"
 #include "tests/ports/free_ports.h"
 
 #include <algorithm>

@@ -3,8 +3,8 @@
 
 #include "tests/bench/history_cost.h"
 
-#include "cluster/client/etcd_client.h"
-#include "cluster/load/load.h"
+#include "cluster/control/client/etcd_client.h"
+#include "cluster/control/load/load.h"
 #include "tests/bench/server_process.h"
 
 #include <chrono>

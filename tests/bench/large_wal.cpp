@@ -3,8 +3,8 @@
 
 // ./dev bench wal opens a WAL of 200,000 keys and 200 MB that real etcd wrote. It compares the time until the WAL
 // workspace has indexed it with `wal dump --summary`, and then measures how long a selection takes.
-#include "cluster/base/rng.h"
-#include "cluster/load/load.h"
+#include "cluster/common/base/rng.h"
+#include "cluster/control/load/load.h"
 #include "gui/app/startup/application.h"
 #include "gui/workspaces/keys/history/key_history.h"
 #include "gui/workspaces/wal/workspace/record_effect.h"

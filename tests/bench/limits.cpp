@@ -3,7 +3,7 @@
 
 #include "tests/bench/limits.h"
 
-#include "cluster/load/load.h"
+#include "cluster/control/load/load.h"
 #include "proto/etcd/rpc.grpc.pb.h"
 #include "tests/bench/noop_edge.h"
 

@@ -3,8 +3,8 @@
 
 #include "tests/bench/long_work.h"
 
-#include "cluster/client/etcd_client.h"
-#include "cluster/load/load.h"
+#include "cluster/control/client/etcd_client.h"
+#include "cluster/control/load/load.h"
 #include "proto/etcd/rpc.grpc.pb.h"
 #include "tests/bench/server_process.h"
 

@@ -3,7 +3,7 @@
 
 #include "tests/bench/noop_edge.h"
 
-#include "cluster/rpc/edge/edge_server.h"
+#include "cluster/server/rpc/edge/edge_server.h"
 #include "proto/etcd/rpc.pb.h"
 #include "tests/ports/free_ports.h"
 

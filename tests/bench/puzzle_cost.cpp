@@ -3,8 +3,8 @@
 
 #include "tests/bench/puzzle_cost.h"
 
-#include "cluster/exercise/exercise_file.h"
-#include "cluster/exercise/puzzle/game.h"
+#include "cluster/teaching/exercise/exercise_file.h"
+#include "cluster/teaching/exercise/puzzle/game.h"
 
 #include <algorithm>
 #include <chrono>

@@ -4,7 +4,7 @@
 // This benchmark measures how long each built-in puzzle takes to open, to play a move, and to take one back.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <string>
 

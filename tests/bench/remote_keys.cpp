@@ -3,8 +3,8 @@
 
 // ./dev bench keys measures, on real etcd, how much a connected window delays writes to a store of 50 MB, and how long
 // it takes to select an old version of a key that has 100,000. etcdctl checks each value that the window shows.
-#include "cluster/base/rng.h"
-#include "cluster/load/load.h"
+#include "cluster/common/base/rng.h"
+#include "cluster/control/load/load.h"
 #include "gui/app/startup/application.h"
 #include "gui/workspaces/keys/history/key_history.h"
 #include "gui/workspaces/keys/value/value_lines.h"

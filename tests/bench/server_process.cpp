@@ -3,10 +3,10 @@
 
 #include "tests/bench/server_process.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/base/member_id.h"
-#include "cluster/client/etcd_client.h"
-#include "cluster/tls/certificates.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/member_id.h"
+#include "cluster/common/tls/certificates.h"
+#include "cluster/control/client/etcd_client.h"
 #include "tests/ports/free_ports.h"
 
 #include <arpa/inet.h>

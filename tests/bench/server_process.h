@@ -4,7 +4,7 @@
 // A server under measurement: started on free loopback ports, and what the kernel says it used.
 #pragma once
 
-#include "cluster/client/credentials.h"
+#include "cluster/control/client/credentials.h"
 
 #include <cstdint>
 #include <string>

@@ -43,13 +43,13 @@ class TestSelection(unittest.TestCase):
         return {test.name for test in selection.tests}
 
     def test_a_change_that_cannot_be_mapped_runs_everything(self) -> None:
-        for file in ("CMakeLists.txt", "cluster/raft/CMakeLists.txt", "cluster/new_layer/new.cpp", "unknown.txt", "proto/etcd/rpc.proto",
+        for file in ("CMakeLists.txt", "cluster/server/raft/CMakeLists.txt", "cluster/new_layer/new.cpp", "unknown.txt", "proto/etcd/rpc.proto",
                      "tests/CMakeLists.txt", "tests/runner/claims.cpp", str(Path("tests", "new_folder", "data.bin"))):
             selection = self.selector.select(["README.md", file])
             self.assertEqual((selection.unmapped, selection.tests, selection.left_out), ([file], set(self.selector.tests), set()))
 
     def test_a_test_selects_itself_and_no_neighbor(self) -> None:
-        names = self.selected("tests/auth/test_password.cpp")
+        names = self.selected("tests/server/auth/test_password.cpp")
         self.assertIn("test_password", names)
         self.assertNotIn("test_user_store", names)
 
@@ -60,8 +60,8 @@ class TestSelection(unittest.TestCase):
         self.assertIn("test_supervisor_processes", self.selected("tests/control/fake_node.cpp"))
 
     def test_data_selects_its_readers(self) -> None:
-        self.assertIn("test_mvcc_conformance", self.selected("tests/mvcc/data/new.json"))
-        self.assertIn("test_live_class", self.selected("tests/page/phone.py"))
+        self.assertIn("test_mvcc_conformance", self.selected("tests/server/mvcc/data/new.json"))
+        self.assertIn("test_live_class", self.selected("tests/web/page/phone.py"))
 
     def test_a_lesson_selects_only_its_own_plays(self) -> None:
         names = self.selected("resources/lessons/quota.yaml")
@@ -75,10 +75,10 @@ class TestSelection(unittest.TestCase):
         self.assertFalse({"test_wal", "test_node_api"} & names)
 
     def test_a_header_selects_the_quick_tests_of_the_layers_above(self) -> None:
-        self.assertIn("test_wal_fields", self.selected("cluster/raft/types.h"))
+        self.assertIn("test_wal_fields", self.selected("cluster/server/raft/types.h"))
 
     def test_a_deleted_source_selects_the_tests_of_its_folder(self) -> None:
-        self.assertIn("test_password", self.selected("cluster/auth/deleted.cpp"))
+        self.assertIn("test_password", self.selected("cluster/server/auth/deleted.cpp"))
 
     def test_slow_tests_that_are_left_out_are_reported(self) -> None:
         selection = self.selector.select(["cluster/observe/caption/state_caption.cpp"])
@@ -123,7 +123,7 @@ class TestSelection(unittest.TestCase):
 
 class TestCommand(unittest.TestCase):
     """Runs .ci/check on a made-up change, with mocks for the build, CTest, GCC and the lint."""
-    NEAR, SHORT, LONG = (Test(number, name, "tests/raft", frozenset(), seconds, seconds)
+    NEAR, SHORT, LONG = (Test(number, name, "tests/server/raft", frozenset(), seconds, seconds)
                          for number, name, seconds in ((1, "test_near", 5), (2, "test_short", 1), (3, "test_long", 60)))
 
     def setUp(self) -> None:
@@ -181,13 +181,13 @@ class TestCommand(unittest.TestCase):
             self.assertIn(f"{option} selects tests", self.printed.getvalue())
 
     def test_a_test_source_that_cmake_does_not_list_fails(self) -> None:
-        self.assertEqual(self.run_check(changed="tests/raft/test_forgotten.cpp"), (1, []))
-        self.assertIn("no CMakeLists.txt lists tests/raft/test_forgotten.cpp", self.printed.getvalue())
+        self.assertEqual(self.run_check(changed="tests/server/raft/test_forgotten.cpp"), (1, []))
+        self.assertIn("no CMakeLists.txt lists tests/server/raft/test_forgotten.cpp", self.printed.getvalue())
 
     def test_a_deleted_test_source_that_cmake_still_lists_fails(self) -> None:
         self.check["text_of"] = lambda _: "raftarium_tests(raft SOURCES test_gone.cpp)"
         with mock.patch.object(Path, "touch"):
-            self.assertEqual(self.run_check(changed="tests/raft/test_gone.cpp"), (1, []))
+            self.assertEqual(self.run_check(changed="tests/server/raft/test_gone.cpp"), (1, []))
         self.assertIn("still lists it", self.printed.getvalue().replace("\n ", ""))
 
     def test_a_new_header_is_linted_through_a_new_source(self) -> None:

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/raft/raft.h"
-#include "cluster/raft/raw_node.h"
+#include "cluster/server/raft/raft.h"
+#include "cluster/server/raft/raw_node.h"
 #include "tests/conformance/conf_change_text.h"
 #include "tests/conformance/describe.h"
 #include "tests/conformance/drivers.h"

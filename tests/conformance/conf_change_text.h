@@ -4,7 +4,7 @@
 // "v1 l2 r3 u4": add voter 1, add learner 2, remove 3, update 4.
 #pragma once
 
-#include "cluster/raft/types.h"
+#include "cluster/server/raft/types.h"
 
 #include <optional>
 #include <string_view>

@@ -3,8 +3,8 @@
 
 #include "tests/conformance/describe.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/raft/raw_node.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/server/raft/raw_node.h"
 
 #include <format>
 

@@ -4,7 +4,7 @@
 // The text forms of Ready, messages and entries that transcripts are written in.
 #pragma once
 
-#include "cluster/raft/ready.h"
+#include "cluster/server/raft/ready.h"
 
 #include <string>
 

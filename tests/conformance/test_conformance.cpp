@@ -17,7 +17,7 @@ class TestConformance : public QObject {
 private slots:
     void given_data() { addRows(givenDirectory()); }
     void given() { replayRow(); }
-    void own_data() { addRows(raftarium::test::sourcePath("tests/raft/testdata")); }
+    void own_data() { addRows(raftarium::test::sourcePath("tests/server/raft/testdata")); }
     // With RAFTARIUM_REWRITE_TRANSCRIPTS=1 the own files are written anew instead of compared.
     void own() {
         if (qEnvironmentVariableIntValue("RAFTARIUM_REWRITE_TRANSCRIPTS") == 1) return rewriteRow();

@@ -4,8 +4,8 @@
 // FakeMembers implements a cluster's membership API without a server.
 #pragma once
 
-#include "cluster/base/api_error.h"
-#include "cluster/client/etcd_client.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/control/client/etcd_client.h"
 
 #include <algorithm>
 #include <deque>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/control/given/impossible_logs.h"
 
 #include <algorithm>

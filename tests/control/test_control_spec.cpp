@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/controller.h"
 #include "cluster/control/engine.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The certificates of a cluster with TLS: made with it, kept, renewed; and what its members are started with.
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/control/controller.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/spec/tls_files.h"

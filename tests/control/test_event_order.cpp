@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/control/feed/event_order.h"
 #include "cluster/control/feed/stream_positions.h"
 #include "tests/runner/test_class.h"

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check how the responses of remote members are matched to members and turned into events.
-#include "cluster/client/backoff.h"
-#include "cluster/client/paged_range.h"
+#include "cluster/control/client/backoff.h"
+#include "cluster/control/client/paged_range.h"
 #include "cluster/control/feed/polled_node.h"
 #include "tests/runner/test_class.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/base/api_error.h"
+#include "cluster/common/base/api_error.h"
 #include "cluster/control/store/store_comparer.h"
 #include "cluster/observe/caption/caption_finder.h"
 #include "cluster/observe/store_findings.h"

@@ -3,7 +3,7 @@
 
 // These tests check how the etcd program is chosen, and how an etcd node and its proxy start and stop. The programs are
 // scripts that only print a version, and the processes are fakes.
-#include "cluster/base/url.h"
+#include "cluster/common/base/url.h"
 #include "cluster/control/chaos/cluster_chaos.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/etcd_program.h"

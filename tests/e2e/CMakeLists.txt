@@ -82,7 +82,7 @@ raftarium_tests(e2e LABEL e2e PRECOMPILED services TIMEOUT 900 SOURCES
   DEPS raftarium_archive raftarium_control raftarium_inspect raftarium_keys raftarium_storage raftarium_proto_services raftarium_test_ports ZLIB::ZLIB)
 add_dependencies(test_e2e raftarium-node raftariumctl)
 
-# Its seeded bugs (cluster/raft/mutant.h) prove that the lights see them.
+# Its seeded bugs (cluster/server/raft/mutant.h) prove that the lights see them.
 add_dependencies(test_e2e raftarium-node-mutant)
 # RAFTARIUM_MIX_COUNT=100000 ./dev test -R node_mix takes longer than Qt Test gives a function.
 set_tests_properties(test_node_mix test_node_mixed_random test_cluster_clock_random test_cluster_rewind_random test_cluster_captions test_cluster_steps test_cluster_given_logs test_cluster_power_off test_damaged_recovery test_replay_decisions test_recovery_rule PROPERTIES TIMEOUT 3600)

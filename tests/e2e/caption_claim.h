@@ -4,8 +4,8 @@
 // These are the parts from which CaptionChecker's rules are built. They use nothing of the code that writes captions.
 #pragma once
 
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/cluster_state.h"
-#include "cluster/telemetry/operation_text.h"
 
 #include <QRegularExpression>
 

@@ -3,7 +3,7 @@
 
 // These rules check the captions of operations that wait, and those that only a Step shows.
 
-#include "cluster/telemetry/compare_failed.h"
+#include "cluster/common/telemetry/compare_failed.h"
 #include "tests/e2e/caption_claim.h"
 
 namespace raftarium::e2e::caption_checker {

@@ -4,7 +4,7 @@
 // These tests check every caption of seeded sessions on real nodes against its frame: live, while stepping, and going
 // back. They also compare the prediction for each message with its receiver's report. RAFTARIUM_LONG plays 100 seeds.
 
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/control/action/timer_actions.h"
 #include "cluster/observe/caption/caption_finder.h"
 #include "cluster/observe/rules/election_chance.h"

@@ -3,8 +3,8 @@
 
 // These tests mix seeded faults and requests with pauses, steps and speeds on real nodes. RAFTARIUM_LONG plays 200
 // seeds.
-#include "cluster/base/rng.h"
-#include "cluster/raft/mutant.h"
+#include "cluster/common/base/rng.h"
+#include "cluster/server/raft/mutant.h"
 #include "tests/e2e/clocked_cluster.h"
 #include "tests/runner/test_class.h"
 

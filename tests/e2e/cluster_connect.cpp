@@ -2,10 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests connect to real etcd clusters as a plain client, and check what is seen and what is sent.
-#include "cluster/base/api_error.h"
-#include "cluster/client/http_get.h"
-#include "cluster/client/member_probe.h"
-#include "cluster/client/users_client.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/control/client/http_get.h"
+#include "cluster/control/client/member_probe.h"
+#include "cluster/control/client/users_client.h"
 #include "cluster/control/connect/connect.h"
 #include "cluster/control/feed/store_monitor.h"
 #include "cluster/control/join/join.h"

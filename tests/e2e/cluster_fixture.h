@@ -4,8 +4,8 @@
 // A real cluster of raftarium-node processes in a directory of its own, at etcd's pace.
 #pragma once
 
-#include "cluster/client/admin_client.h"
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/admin_client.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/control/controller.h"
 #include "tests/e2e/patience.h"
 

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The proof of the lights on real processes: nodes with a seeded bug (cluster/raft/mutant.h) turn the light red that
+// The proof of the lights on real processes: nodes with a seeded bug (cluster/server/raft/mutant.h) turn the light red that
 // stands for the broken property, with the rule and two facts; sound nodes under the same faults keep all of them
 // green.
 #include "cluster/control/feed/event_order.h"
 #include "cluster/control/feed/live_feed.h"
 #include "cluster/observe/checks/checker.h"
-#include "cluster/raft/mutant.h"
+#include "cluster/server/raft/mutant.h"
 #include "tests/e2e/cluster_fixture.h"
 #include "tests/runner/test_class.h"
 

@@ -3,7 +3,7 @@
 
 // Clusters that grow, shrink and get wiped members back while they are written to; and what PreVote and CheckQuorum
 // change for a node that was cut off.
-#include "cluster/client/admin_client.h"
+#include "cluster/control/client/admin_client.h"
 #include "tests/e2e/cluster_fixture.h"
 #include "tests/runner/test_class.h"
 

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests rewind clusters of real nodes, and use their branches.
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/requests/named_clients.h"
 #include "cluster/control/rewind/rewinder.h"

@@ -3,7 +3,7 @@
 
 // This test plays generated sessions on real nodes, rewinds each to a random moment, continues with the same inputs,
 // and requires the same future and the same WALs. RAFTARIUM_LONG plays 1,000 seeds.
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/control/requests/named_clients.h"
 #include "cluster/control/rewind/run_files.h"
 #include "cluster/control/supervisor/local_cluster.h"

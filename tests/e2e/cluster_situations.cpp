@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests save situations, and open sound and damaged ones.
-#include "cluster/archive/zip_reader.h"
-#include "cluster/archive/zip_writer.h"
+#include "cluster/common/archive/zip_reader.h"
+#include "cluster/common/archive/zip_writer.h"
 #include "cluster/control/rewind/run_files.h"
 #include "cluster/control/rewind/situation_file.h"
 #include "cluster/control/spec/paths.h"

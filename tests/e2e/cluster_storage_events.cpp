@@ -2,13 +2,13 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check the storage telemetry of a real node against its files, and the three stalls.
+#include "cluster/common/telemetry/hanging_disk.h"
 #include "cluster/control/feed/event_order.h"
 #include "cluster/control/feed/live_feed.h"
 #include "cluster/observe/cluster_state.h"
 #include "cluster/observe/storage/store_model.h"
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/wal/wal_reader.h"
-#include "cluster/telemetry/hanging_disk.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/storage/wal/wal_reader.h"
 #include "tests/e2e/cluster_fixture.h"
 #include "tests/runner/test_class.h"
 

@@ -3,7 +3,7 @@
 
 // Clusters with TLS, of our nodes and of real etcd: made, reached with the flags that are printed, refused to others,
 // grown, restarted, renewed.
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/spec/tls_files.h"

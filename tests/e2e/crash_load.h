@@ -4,8 +4,8 @@
 // CrashLoad keeps a cluster busy with seeded puts, deletes, transactions, leases and compactions while it is killed.
 #pragma once
 
-#include "cluster/client/etcd_client.h"
-#include "cluster/client/txn.h"
+#include "cluster/control/client/etcd_client.h"
+#include "cluster/control/client/txn.h"
 #include "tests/e2e/node_cluster.h"
 
 #include <atomic>

@@ -2,10 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Real etcd judges the history that is recovered from its files, and the commands that show it.
-#include "cluster/client/changes.h"
-#include "cluster/client/etcd_client.h"
-#include "cluster/client/txn.h"
-#include "cluster/keys/live_history.h"
+#include "cluster/control/client/changes.h"
+#include "cluster/control/client/etcd_client.h"
+#include "cluster/control/client/txn.h"
+#include "cluster/control/keys/live_history.h"
 #include "tests/e2e/peers.h"
 #include "tests/e2e/recovery_shell.h"
 #include "tests/inspect/effect_check.h"

@@ -5,9 +5,9 @@
 // damages their files.
 #pragma once
 
-#include "cluster/client/etcd_client.h"
-#include "cluster/client/txn.h"
-#include "cluster/client/users_client.h"
+#include "cluster/control/client/etcd_client.h"
+#include "cluster/control/client/txn.h"
+#include "cluster/control/client/users_client.h"
 #include "tests/e2e/file_damage.h"
 #include "tests/runner/test_class.h"
 

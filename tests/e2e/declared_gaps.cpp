@@ -3,7 +3,7 @@
 
 #include "tests/e2e/declared_gaps.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 
 namespace raftarium::e2e {
 

@@ -3,10 +3,10 @@
 
 // This test compares the histories of seeded keys with what was written to real etcd, through a relay that pauses at
 // random. RAFTARIUM_LONG makes it 100 keys among 500,000 revisions.
-#include "cluster/base/rng.h"
-#include "cluster/client/changes.h"
-#include "cluster/client/etcd_client.h"
-#include "cluster/client/key_past.h"
+#include "cluster/common/base/rng.h"
+#include "cluster/control/client/changes.h"
+#include "cluster/control/client/etcd_client.h"
+#include "cluster/control/client/key_past.h"
 #include "tests/e2e/mixed_cluster.h"
 #include "tests/ports/slow_relay.h"
 #include "tests/runner/test_class.h"

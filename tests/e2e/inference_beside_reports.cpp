@@ -3,8 +3,8 @@
 
 // This test runs our own nodes behind proxies, as if they were etcd, and compares each event that a proxy infers with
 // the events that its node reports.
-#include "cluster/client/admin_client.h"
-#include "cluster/telemetry/operation_text.h"
+#include "cluster/common/telemetry/operation_text.h"
+#include "cluster/control/client/admin_client.h"
 #include "tests/e2e/declared_gaps.h"
 #include "tests/e2e/observed_cluster.h"
 #include "tests/runner/test_class.h"

@@ -3,7 +3,7 @@
 
 // These tests compare the state that the proxies infer of real etcd members with the members' Status and WAL.
 // RAFTARIUM_ROUNDS sets the number of fault rounds on etcd 3.5, and RAFTARIUM_SEED their seed.
-#include "cluster/client/users_client.h"
+#include "cluster/control/client/users_client.h"
 #include "cluster/control/etcd_program.h"
 #include "tests/e2e/observed_cluster.h"
 #include "tests/e2e/peers.h"

@@ -3,7 +3,7 @@
 
 // raftariumctl beside the etcdctl of etcd 3.5 on one member, with users: the same output and the same refusals; how a
 // password is asked for; and our own commands on a cluster that checks its users.
-#include "cluster/client/users_client.h"
+#include "cluster/control/client/users_client.h"
 #include "cluster/control/join/join.h"
 #include "cluster/control/spec/login.h"
 #include "tests/e2e/cluster_fixture.h"

@@ -99,7 +99,7 @@ private slots:
     }
 
     // Every family that a real etcd writes, with its type, but for what is left out on purpose
-    // (tests/rpc/test_metrics).
+    // (tests/server/rpc/test_metrics).
     void metricsBesideARealEtcd() {
         RAFTARIUM_SKIP_WITHOUT(etcdIsInstalled(), "needs etcdctl and etcd (packages etcd-client and etcd-server)");
         const std::vector<Ports> ports = findPorts(6);

@@ -3,9 +3,9 @@
 
 #include "tests/e2e/observed_cluster.h"
 
-#include "cluster/client/users_client.h"
+#include "cluster/control/client/users_client.h"
 #include "cluster/inspect/wal/wal_walk.h"
-#include "cluster/storage/files/posix_file_system.h"
+#include "cluster/server/storage/files/posix_file_system.h"
 
 #include <array>
 

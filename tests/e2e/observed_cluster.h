@@ -5,7 +5,7 @@
 // result with each member's Status and WAL. Functions that return a string return what went wrong, or nothing.
 #pragma once
 
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/control/feed/event_order.h"
 #include "cluster/control/feed/live_feed.h"
 #include "cluster/control/temporary_cluster.h"

@@ -4,7 +4,7 @@
 // This function draws one of the faults and repairs of free play.
 #pragma once
 
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/control/action/action.h"
 
 namespace raftarium::e2e {

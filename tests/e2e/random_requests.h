@@ -5,7 +5,7 @@
 // and ranges, and invalid combinations. It uses few keys and lease IDs, so that the requests affect each other.
 #pragma once
 
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "proto/etcd/rpc.pb.h"
 
 #include <cstdint>

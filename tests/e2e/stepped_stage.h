@@ -5,7 +5,7 @@
 // collects what was wrong in `faults`.
 #pragma once
 
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/control/feed/caption_step.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/user_inputs.h"

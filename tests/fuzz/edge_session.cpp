@@ -3,7 +3,7 @@
 
 #include "tests/fuzz/edge_session.h"
 
-#include "cluster/rpc/edge/http1_session.h"
+#include "cluster/server/rpc/edge/http1_session.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <map>

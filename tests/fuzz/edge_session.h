@@ -5,12 +5,12 @@
 // that what comes out depends on the input alone.
 #pragma once
 
-#include "cluster/rpc/call/method_table.h"
-#include "cluster/rpc/edge/grpc_stream.h"
-#include "cluster/rpc/edge/grpc_unary.h"
-#include "cluster/rpc/edge/http2_session.h"
-#include "cluster/rpc/edge/http_policy.h"
-#include "cluster/rpc/edge/request_opener.h"
+#include "cluster/server/rpc/call/method_table.h"
+#include "cluster/server/rpc/edge/grpc_stream.h"
+#include "cluster/server/rpc/edge/grpc_unary.h"
+#include "cluster/server/rpc/edge/http2_session.h"
+#include "cluster/server/rpc/edge/http_policy.h"
+#include "cluster/server/rpc/edge/request_opener.h"
 
 #include <cstdint>
 #include <functional>

@@ -4,11 +4,11 @@
 // bbolt files: etcd's databases and snapshots. First byte 0: the rest is the file; else the checksums of its meta pages
 // are set right first. What is read whole is written by us and read again, and must be the same.
 
-#include "cluster/base/coding.h"
-#include "cluster/storage/bbolt/bbolt_format.h"
-#include "cluster/storage/bbolt/bbolt_reader.h"
-#include "cluster/storage/bbolt/bbolt_writer.h"
-#include "cluster/storage/snapshot/snapshot_database.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/server/storage/bbolt/bbolt_format.h"
+#include "cluster/server/storage/bbolt/bbolt_reader.h"
+#include "cluster/server/storage/bbolt/bbolt_writer.h"
+#include "cluster/server/storage/snapshot/snapshot_database.h"
 #include "tests/fuzz/fuzz_target.h"
 #include "tests/support/memory_file_system.h"
 

@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The routes of a live class, behind the HTTP/1.1 parser. A zero byte in the input lets half a second pass.
-#include "cluster/classroom/class_routes.h"
+#include "cluster/web/classroom/class_routes.h"
 #include "tests/fuzz/fuzz_target.h"
-#include "tests/rpc/http1_client.h"
+#include "tests/server/rpc/http1_client.h"
 
 #include <absl/strings/str_split.h>
 

@@ -3,8 +3,8 @@
 
 // Fuzzes --config-file, from the bytes of the file to the checked configuration. No node is started.
 
-#include "cluster/node/config/flag_table.h"
-#include "cluster/node/config/parse_config.h"
+#include "cluster/server/node/config/flag_table.h"
+#include "cluster/server/node/config/parse_config.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <sys/mman.h>

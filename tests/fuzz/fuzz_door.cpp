@@ -4,12 +4,12 @@
 // A request as a client sends it: one byte chooses its kind, the rest is its body. What the client port lets in, every
 // member reads in its log, applies and answers; and it reads what protobuf reads, but for what go_fields.h says.
 
-#include "cluster/auth/request_access.h"
-#include "cluster/base/audit.h"
-#include "cluster/mvcc/txn/request_check.h"
-#include "cluster/rpc/api/response_encoding.h"
-#include "cluster/wire/go_messages.h"
-#include "cluster/wire/requests.h"
+#include "cluster/common/base/audit.h"
+#include "cluster/server/auth/request_access.h"
+#include "cluster/server/mvcc/txn/request_check.h"
+#include "cluster/server/rpc/api/response_encoding.h"
+#include "cluster/server/wire/go_messages.h"
+#include "cluster/server/wire/requests.h"
 #include "proto/etcd/raft_internal.pb.h"
 #include "tests/fuzz/fuzz_target.h"
 #include "tests/support/memory_backend.h"

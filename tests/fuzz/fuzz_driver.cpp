@@ -6,8 +6,8 @@
 //
 //   fuzz_wal_regression [--rounds N] [--seed N] [--write-seeds DIRECTORY] [FILE...]
 
-#include "cluster/base/audit.h"
-#include "cluster/base/rng.h"
+#include "cluster/common/base/audit.h"
+#include "cluster/common/base/rng.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <cstdlib>

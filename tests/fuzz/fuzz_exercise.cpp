@@ -3,7 +3,7 @@
 
 // Fuzzes the reader of exercise files.
 
-#include "cluster/exercise/exercise_file.h"
+#include "cluster/teaching/exercise/exercise_file.h"
 #include "tests/fuzz/yaml_seeds.h"
 
 using namespace raftarium;

@@ -4,7 +4,7 @@
 // Fuzzes request bodies of the JSON gateway. The first byte selects the message type. Every accepted message is also
 // converted back to JSON, as a response would be.
 
-#include "cluster/rpc/http/json_messages.h"
+#include "cluster/server/rpc/http/json_messages.h"
 #include "proto/etcd/rpc.pb.h"
 #include "tests/fuzz/fuzz_target.h"
 

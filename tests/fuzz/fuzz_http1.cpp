@@ -5,7 +5,7 @@
 // why bytes are refused in the end may differ: a chunk's size without end is first seen to be too long, or malformed.
 
 #include "tests/fuzz/fuzz_target.h"
-#include "tests/rpc/http1_client.h"
+#include "tests/server/rpc/http1_client.h"
 
 #include <algorithm>
 

@@ -3,9 +3,9 @@
 
 // Fuzzes the readers of lessons and of the glossary.
 
-#include "cluster/lesson/glossary.h"
-#include "cluster/lesson/lesson_file.h"
-#include "cluster/lesson/library.h"
+#include "cluster/teaching/lesson/glossary.h"
+#include "cluster/teaching/lesson/lesson_file.h"
+#include "cluster/teaching/lesson/library.h"
 #include "tests/fuzz/yaml_seeds.h"
 
 using namespace raftarium;

@@ -4,9 +4,9 @@
 // The streams of another member, and its responses. What is heard must not depend on how the bytes arrive, and messages
 // that were accepted are heard again when they are written anew.
 
-#include "cluster/rpc/edge/http1_response.h"
-#include "cluster/rpc/peers/stream_frames.h"
-#include "cluster/wire/message_codec.h"
+#include "cluster/server/rpc/edge/http1_response.h"
+#include "cluster/server/rpc/peers/stream_frames.h"
+#include "cluster/server/wire/message_codec.h"
 #include "tests/fuzz/fuzz_target.h"
 
 #include <algorithm>

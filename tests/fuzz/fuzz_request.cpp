@@ -5,13 +5,13 @@
 // texts for people, conf changes, messages. A request that decodes and passes the checks of the API is applied to a
 // store twice over, which must agree.
 
-#include "cluster/base/audit.h"
+#include "cluster/common/base/audit.h"
 #include "cluster/inspect/listing/request_dump.h"
-#include "cluster/mvcc/store.h"
-#include "cluster/raft/raw_node.h"
-#include "cluster/wire/message_codec.h"
-#include "cluster/wire/request_text.h"
-#include "cluster/wire/requests.h"
+#include "cluster/server/mvcc/store.h"
+#include "cluster/server/raft/raw_node.h"
+#include "cluster/server/wire/message_codec.h"
+#include "cluster/server/wire/request_text.h"
+#include "cluster/server/wire/requests.h"
 #include "proto/etcd/raft.pb.h"
 #include "proto/etcd/raft_internal.pb.h"
 #include "tests/fuzz/fuzz_target.h"

@@ -3,8 +3,8 @@
 
 // Fuzzes the reader of schedule files, and the writer with every schedule that the reader accepts.
 
-#include "cluster/schedule/library.h"
-#include "cluster/schedule/schedule_file.h"
+#include "cluster/teaching/schedule/library.h"
+#include "cluster/teaching/schedule/schedule_file.h"
 #include "tests/fuzz/yaml_seeds.h"
 
 using namespace raftarium;

@@ -4,9 +4,9 @@
 // `.snap` files and the membership in them. First byte 0: the rest is the file as it is; else the rest is the content,
 // and the file around it has the right CRC. What is read is written and read again, and must be the same.
 
-#include "cluster/base/coding.h"
-#include "cluster/node/members/membership_json.h"
-#include "cluster/storage/snapshot/snapshot_files.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/server/node/members/membership_json.h"
+#include "cluster/server/storage/snapshot/snapshot_files.h"
 #include "tests/fuzz/fuzz_target.h"
 #include "tests/support/memory_file_system.h"
 

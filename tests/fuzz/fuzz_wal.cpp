@@ -8,12 +8,12 @@
 // Whatever opens for writing reads the same when it is opened again, and our reader for inspection finds no damage in
 // it.
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/listing/wal_bits.h"
 #include "cluster/inspect/wal/wal_files.h"
 #include "cluster/inspect/wal/wal_marks.h"
-#include "cluster/storage/wal/wal.h"
-#include "cluster/storage/wal/wal_reader.h"
+#include "cluster/server/storage/wal/wal.h"
+#include "cluster/server/storage/wal/wal_reader.h"
 #include "tests/fuzz/fuzz_target.h"
 #include "tests/support/memory_file_system.h"
 

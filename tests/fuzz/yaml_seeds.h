@@ -4,8 +4,8 @@
 // These helpers are shared by the fuzz targets that read lessons, exercises and schedules.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/yaml/embedded_file.h"
+#include "cluster/common/base/result.h"
+#include "cluster/common/yaml/embedded_file.h"
 #include "tests/fuzz/fuzz_target.h"
 
 namespace raftarium::fuzz {

@@ -4,7 +4,7 @@
 // LessonFixture is the main window with a lesson player that runs real node processes. Test classes inherit from it.
 #pragma once
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "gui/app/content/lesson_cluster.h"
 #include "gui/app/content/lesson_copy.h"
 #include "gui/app/window/window.h"

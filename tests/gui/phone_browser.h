@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// PhoneBrowser is a student's Chromium (see tests/page/phone.py). The app keeps running while a call waits.
+// PhoneBrowser is a student's Chromium (see tests/web/page/phone.py). The app keeps running while a call waits.
 #pragma once
 
 #include "tests/gui/scene.h"
@@ -16,7 +16,7 @@ namespace raftarium::gui {
 class PhoneBrowser {
 public:
     explicit PhoneBrowser(const QString& language) {
-        m_process.start(test::buildPath("tests/python3"), {"-B", test::sourcePath("tests/page/phone.py"), language});
+        m_process.start(test::buildPath("tests/python3"), {"-B", test::sourcePath("tests/web/page/phone.py"), language});
     }
     ~PhoneBrowser() {
         m_process.closeWriteChannel();

@@ -4,7 +4,7 @@
 // SessionWindow is the main window in free play, on a session that the test feeds.
 #pragma once
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "gui/app/window/window.h"
 
 namespace raftarium::gui {

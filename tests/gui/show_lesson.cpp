@@ -6,7 +6,7 @@
 // or if the correct answer to a question is not the expected one. It solves every task that says "click" with the
 // mouse.
 #include "cluster/control/etcd_program.h"
-#include "cluster/lesson/library.h"
+#include "cluster/teaching/lesson/library.h"
 #include "gui/app/startup/application.h"
 #include "gui/kit/theme/theme.h"
 #include "tests/gui/layout/cheap_frames.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests use the welcome screen, the lesson browser and the palette's topic search with the keyboard.
-#include "cluster/course/thumbnail.h"
+#include "cluster/teaching/course/thumbnail.h"
 #include "gui/app/startup/options.h"
 #include "gui/session/models/text/language.h"
 #include "gui/teaching/browser/browser_state.h"

@@ -3,7 +3,7 @@
 
 // The app's link to a cluster of real processes: members that somebody else adds or removes come and go on stage, each
 // with its own telemetry.
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "gui/app/content/cluster_link.h"
 #include "tests/gui/scene.h"
 #include "tests/runner/test_class.h"

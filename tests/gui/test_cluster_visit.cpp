@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftarium --join: the question, the learner in a running cluster as the window shows it, and what is left at the end.
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/control/controller.h"
 #include "gui/app/content/cluster_link.h"
 #include "gui/app/content/cluster_visit.h"

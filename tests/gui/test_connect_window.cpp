@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests run the whole app with --connect against a real etcd.
-#include "cluster/client/http_get.h"
+#include "cluster/control/client/http_get.h"
 #include "gui/app/startup/application.h"
 #include "gui/panels/console/console_model.h"
 #include "gui/panels/snapshot/snapshot_saver.h"

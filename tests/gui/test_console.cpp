@@ -3,8 +3,8 @@
 
 // The console: what may come next in a line, what is kept of long answers, and that a command prints what it prints in
 // a terminal.
-#include "cluster/base/shell_word.h"
-#include "cluster/base/typed_syntax.h"
+#include "cluster/common/base/shell_word.h"
+#include "cluster/common/base/typed_syntax.h"
 #include "gui/panels/console/console_model.h"
 #include "gui/session/models/text/language.h"
 #include "tests/gui/scene.h"

@@ -3,9 +3,9 @@
 
 // Every command line that the app gives to copy, run by /bin/sh on a cluster of real processes beside which another one
 // runs, with the real raftariumctl and etcdctl: it does what the app would have done.
-#include "cluster/base/clock.h"
-#include "cluster/client/etcd_client.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/control/action/command_text.h"
+#include "cluster/control/client/etcd_client.h"
 #include "gui/panels/node/process_view.h"
 #include "gui/session/models/session.h"
 #include "gui/session/models/text/byte_text.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // One write under all its names: message, log entry, WAL record, revision, watch event; from any to any.
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "gui/app/content/cluster_link.h"
 #include "gui/session/models/app_watch_id.h"
 #include "gui/session/models/session.h"

@@ -3,7 +3,7 @@
 
 // These tests check that the stage, the WAL workspace and `wal dump` say the same about an entry, on real nodes.
 
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/inspect/listing/wal_dump.h"
 #include "gui/session/models/view_input.h"
 #include "tests/gui/wal_user.h"

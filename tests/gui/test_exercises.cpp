@@ -3,15 +3,15 @@
 
 // These tests take a student through an exercise on real nodes, and a teacher through a folder of submissions, in the
 // real window.
-#include "cluster/base/clock.h"
-#include "cluster/exercise/attempt.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/teaching/exercise/attempt.h"
 #include "gui/app/content/exercise_host.h"
 #include "gui/app/content/lesson_cluster.h"
 #include "gui/app/opening/opening.h"
 #include "gui/app/window/window.h"
-#include "tests/exercise/released_recordings.h"
 #include "tests/gui/scene.h"
 #include "tests/runner/test_class.h"
+#include "tests/teaching/exercise/released_recordings.h"
 
 #include <QDir>
 #include <QScopeGuard>

@@ -3,7 +3,7 @@
 
 // What is taken out of the window, from the whole window on a model cluster: a picture, a drawing whose texts are
 // texts, a stretch of time, the recording.
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/observe/trace/trace_file.h"
 #include "gui/export/capture/exporter.h"
 #include "gui/export/capture/handout.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests answer a class's "what if" questions in the real window, on real nodes, with the mouse alone.
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/control/requests/named_clients.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/state_caption.h"

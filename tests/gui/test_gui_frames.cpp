@@ -3,9 +3,9 @@
 
 // How often the window is drawn: not at all while nothing changes, seldom while nothing can be followed by eye, and
 // with every refresh of the screen while messages glide. Counted in frames, which a slow machine has fewer of.
-#include "cluster/base/clock.h"
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/wal/wal.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/storage/wal/wal.h"
 #include "gui/app/window/frame_stats.h"
 #include "gui/session/models/on_pool.h"
 #include "gui/session/models/time/frame_pacing.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Playhead, queue, feed and session on made-up events and a cluster that only takes notes.
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/observe/feed/sentences.h"
 #include "gui/app/startup/options.h"
 #include "gui/session/models/session.h"

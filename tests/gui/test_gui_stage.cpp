@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The stage's geometry: layout, partitions, flights, shapes, labels; contrast of the themes.
-#include "cluster/base/clock.h"
-#include "cluster/telemetry/old_summaries.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/telemetry/old_summaries.h"
 #include "gui/kit/glyphs/node_disc.h"
 #include "gui/kit/theme/palette.h"
 #include "gui/kit/theme/shape_list.h"

@@ -3,7 +3,7 @@
 
 // Every text that a person reads can be translated: the whole window is shown in a made-up language (text_walk.h), and
 // no text of it may be in English.
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "gui/app/content/cluster_link.h"
 #include "gui/app/startup/options.h"
 #include "gui/session/models/node_process.h"

@@ -2,10 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests cover what the Keys workspace says about versions: summaries, diffs, and reading them from files.
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/control/keys/offline_reader.h"
 #include "cluster/inspect/history/read_history.h"
 #include "cluster/inspect/values/change_summary.h"
-#include "cluster/keys/offline_reader.h"
 #include "cluster/observe/trace/trace_file.h"
 #include "gui/app/content/cluster_link.h"
 #include "gui/session/models/text/say.h"

@@ -3,9 +3,9 @@
 
 // The Keys panel's parts without a cluster: reading a level, rows that follow the store, and the axis of a history.
 // The store is one that a recording would know.
-#include "cluster/base/rng.h"
-#include "cluster/client/etcd_client.h"
-#include "cluster/keys/recorded_store.h"
+#include "cluster/common/base/rng.h"
+#include "cluster/control/client/etcd_client.h"
+#include "cluster/control/keys/recorded_store.h"
 #include "gui/workspaces/keys/history/key_axis.h"
 #include "gui/workspaces/keys/history/key_history.h"
 #include "gui/workspaces/keys/tree/key_rows.h"

@@ -4,11 +4,11 @@
 // These tests pause a lesson, and try it on a copy of its cluster.
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/temporary_marker.h"
-#include "cluster/lesson/expression.h"
-#include "tests/classroom/http_student.h"
+#include "cluster/teaching/lesson/expression.h"
 #include "tests/gui/lesson_fixture.h"
 #include "tests/ports/free_ports.h"
 #include "tests/runner/test_class.h"
+#include "tests/web/classroom/http_student.h"
 
 namespace raftarium::gui {
 

@@ -3,8 +3,8 @@
 
 // A curious student writes a key, kills a node, or quits and resumes at random steps of a lesson. The highlighted
 // button alone must still lead to the lesson's end.
-#include "cluster/base/rng.h"
-#include "cluster/lesson/library.h"
+#include "cluster/common/base/rng.h"
+#include "cluster/teaching/lesson/library.h"
 #include "tests/gui/lesson_fixture.h"
 #include "tests/runner/test_class.h"
 

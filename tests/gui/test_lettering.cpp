@@ -3,7 +3,7 @@
 
 // Texts that are put together from letters: they look as if painted whole, stand on whole device pixels, and keep to
 // their boxes.
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/kit/theme/glyph_sheet.h"
 #include "gui/kit/theme/shape_list.h"

@@ -2,17 +2,17 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests share lessons from the real window, on loopback. RAFTARIUM_LONG adds whole built-in lessons in Chromium.
-#include "cluster/page/document_html.h"
+#include "cluster/web/page/document_html.h"
 #include "gui/app/startup/options.h"
 #include "gui/teaching/lessons/live/qr_code_item.h"
-#include "tests/classroom/gunzip.h"
-#include "tests/classroom/http_student.h"
 #include "tests/gui/current_test.h"
 #include "tests/gui/lesson_fixture.h"
 #include "tests/gui/phone_browser.h"
-#include "tests/page/page_tools.h"
 #include "tests/ports/free_ports.h"
 #include "tests/runner/test_class.h"
+#include "tests/web/classroom/gunzip.h"
+#include "tests/web/classroom/http_student.h"
+#include "tests/web/page/page_tools.h"
 
 #include <QPainter>
 

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The picture of the logs: what it says of a state, and where it puts it.
-#include "cluster/telemetry/old_summaries.h"
+#include "cluster/common/telemetry/old_summaries.h"
 #include "gui/views/host/view_item.h"
 #include "gui/views/table/log_table.h"
 #include "tests/observe/synthetic_cluster.h"

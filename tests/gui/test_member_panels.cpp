@@ -3,7 +3,7 @@
 
 // What the Node, Members and Security tabs make of the observed state: whose majority is needed, how fast a member is,
 // what a terminal gets, which certificate ends soon.
-#include "cluster/telemetry/old_summaries.h"
+#include "cluster/common/telemetry/old_summaries.h"
 #include "gui/kit/canvas/size_text.h"
 #include "gui/panels/members/member_words.h"
 #include "gui/panels/members/membership.h"

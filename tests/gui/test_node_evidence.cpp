@@ -3,7 +3,7 @@
 
 // These tests check that the header, the panels and the controls show what is unknown as unknown, for a Raftarium node,
 // a proxied etcd, a polled remote member and an unreachable one.
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "gui/app/classroom/caption.h"
 #include "gui/app/opening/new_cluster_form.h"
 #include "gui/app/startup/options.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests pause a real cluster in the real window, and change what happens next with the mouse alone.
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/observe/auto_speed.h"
 #include "gui/teaching/guide/glossary.h"
 #include "gui/views/ring/shown_flight.h"

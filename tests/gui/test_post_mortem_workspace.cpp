@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests drive the post-mortem workspace on data directories that are written for the purpose.
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/control/controller.h"
 #include "cluster/inspect/outcomes/tail_fate.h"
 #include "gui/session/models/offline_fates.h"

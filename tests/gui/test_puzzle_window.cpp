@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests solve puzzles in the real window, with the mouse.
-#include "cluster/exercise/exercise_file.h"
-#include "cluster/exercise/grade.h"
+#include "cluster/teaching/exercise/exercise_file.h"
+#include "cluster/teaching/exercise/grade.h"
 #include "gui/teaching/exercises/student/exercise_runner.h"
 #include "tests/gui/mouse_user.h"
 #include "tests/runner/test_class.h"

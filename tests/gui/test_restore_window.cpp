@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests bring deleted keys back from files into a real etcd, with the mouse and the keyboard.
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/inspect/database/member_files.h"
 #include "tests/gui/mouse_user.h"
 #include "tests/inspect/etcd_process.h"

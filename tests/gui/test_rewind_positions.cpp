@@ -4,8 +4,8 @@
 // These tests move the real window's playhead through actions of one pause, and check that the cluster continues from
 // exactly the frame that was shown.
 
-#include "cluster/base/rng.h"
-#include "cluster/client/admin_client.h"
+#include "cluster/common/base/rng.h"
+#include "cluster/control/client/admin_client.h"
 #include "cluster/observe/open_call.h"
 #include "gui/views/ring/shown_flight.h"
 #include "tests/gui/free_play.h"

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests cover what a beginner sees: the caption, the step buttons and the values on the stage.
+#include "cluster/common/telemetry/old_summaries.h"
 #include "cluster/observe/leadership.h"
-#include "cluster/telemetry/old_summaries.h"
 #include "gui/app/classroom/caption.h"
 #include "gui/views/ring/shown_values.h"
 #include "tests/gui/current_test.h"

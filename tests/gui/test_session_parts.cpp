@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The parts of a session by themselves: player, roster, summary, actions, the caption of the feed.
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "gui/panels/node/process_view.h"
 #include "gui/session/models/control/actions.h"
 #include "gui/session/models/control/fault_settings.h"

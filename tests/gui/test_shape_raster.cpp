@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check that repainting only the changed tiles gives the same image as painting everything.
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "gui/kit/theme/shape_item.h"
 #include "gui/kit/theme/shape_raster.h"
 #include "tests/runner/test_class.h"

@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check that the app never presents a partial, stale or rejected result as exact or successful.
-#include "cluster/base/clock.h"
-#include "cluster/client/txn.h"
-#include "cluster/telemetry/compare_failed.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/telemetry/compare_failed.h"
+#include "cluster/control/client/txn.h"
 #include "gui/app/content/cluster_link.h"
 #include "gui/panels/storage/storage_view.h"
 #include "gui/workspaces/keys/history/key_axis.h"

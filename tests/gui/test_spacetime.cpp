@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The space-time picture: its scale, and what is lit, found and kept, on a model cluster.
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "gui/session/models/session.h"
 #include "gui/views/spacetime/spacetime_item.h"
 #include "tests/observe/synthetic_cluster.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The stage as it is drawn: every text on it is large enough, stands out from what is under it, and covers no other.
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/views/ring/stage_item.h"
 #include "tests/gui/fake_cluster.h"

@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check the resting caption on made-up states. test_free_play.cpp checks it against real writes.
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
+#include "cluster/common/telemetry/hanging_disk.h"
 #include "cluster/observe/caption/state_caption.h"
-#include "cluster/telemetry/hanging_disk.h"
 #include "gui/session/models/text/say.h"
 #include "gui/views/ring/node_status_text.h"
 #include "gui/views/ring/partition_shape.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests cover the models of the Keys workspace that show a store's whole history.
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "gui/workspaces/keys/changes/change_list.h"
 #include "gui/workspaces/keys/history/key_history.h"
 #include "gui/workspaces/keys/history/unplaced_versions.h"

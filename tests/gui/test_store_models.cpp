@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The models of the Watches, Leases and Storage tabs, on recordings of a few events.
-#include "cluster/base/clock.h"
-#include "cluster/keys/lagging_read.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/control/keys/lagging_read.h"
 #include "gui/panels/storage/key_rows_view.h"
 #include "gui/panels/storage/storage_figures.h"
 #include "gui/panels/storage/storage_view.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check which time range the timeline shows after zooming, panning and moving the playhead.
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "gui/views/timeline/branch_labels.h"
 #include "gui/views/timeline/time_scale.h"
 #include "tests/runner/test_class.h"

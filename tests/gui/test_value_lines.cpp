@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check how a value is split into lines, and how two values are compared by line and by JSON path.
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/inspect/values/compare_lines.h"
 #include "gui/workspaces/keys/value/text_lines.h"
 #include "gui/workspaces/keys/value/value_lines.h"

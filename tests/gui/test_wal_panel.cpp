@@ -2,10 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The models of the WAL and Log tabs, on logs that are written here.
-#include "cluster/base/clock.h"
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/wal/wal.h"
-#include "cluster/telemetry/old_summaries.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/telemetry/old_summaries.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/storage/wal/wal.h"
 #include "gui/panels/log/log_model.h"
 #include "gui/workspaces/wal/disk_moment.h"
 #include "gui/workspaces/wal/record_bytes.h"

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check the window around the workspaces: switching, opening files offline, and links to old records.
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/wal/wal.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/storage/wal/wal.h"
 #include "gui/app/opening/opening.h"
 #include "gui/app/startup/options.h"
 #include "gui/app/workspaces/workspace_navigator.h"

@@ -6,7 +6,7 @@
 // open() and close().
 #pragma once
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "gui/teaching/lessons/lesson_player.h"
 #include "tests/gui/fake_cluster.h"
 #include "tests/gui/scene.h"

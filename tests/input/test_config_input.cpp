@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/node/config/parse_config.h"
+#include "cluster/server/node/config/parse_config.h"
 #include "tests/runner/test_class.h"
 
 #include <QTemporaryFile>

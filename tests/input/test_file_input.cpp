@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/base/json_limits.h"
-#include "cluster/base/text_encoding.h"
+#include "cluster/common/base/json_limits.h"
+#include "cluster/common/base/text_encoding.h"
 #include "cluster/control/socket/supervisor_protocol.h"
 #include "cluster/control/store/key_file.h"
 #include "cluster/control/text_blocks.h"
-#include "cluster/node/members/membership_json.h"
 #include "cluster/observe/trace/trace_in_memory.h"
+#include "cluster/server/node/members/membership_json.h"
 #include "tests/runner/test_class.h"
 
 #include <QTemporaryFile>

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/lesson/lesson_file.h"
-#include "cluster/yaml/yaml_document.h"
+#include "cluster/common/yaml/yaml_document.h"
+#include "cluster/teaching/lesson/lesson_file.h"
 #include "tests/runner/test_class.h"
 
 #include <QStringEncoder>

@@ -4,14 +4,14 @@
 // These helpers write the data directory that a member would leave behind, without running a node.
 #pragma once
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/outcomes/replayed_store.h"
-#include "cluster/raft/conf/conf_change_codec.h"
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/snapshot/snapshot_database.h"
-#include "cluster/storage/wal/wal_format.h"
-#include "cluster/wire/members/membership_json.h"
-#include "cluster/wire/requests.h"
+#include "cluster/server/raft/conf/conf_change_codec.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/storage/snapshot/snapshot_database.h"
+#include "cluster/server/storage/wal/wal_format.h"
+#include "cluster/server/wire/members/membership_json.h"
+#include "cluster/server/wire/requests.h"
 
 #include <filesystem>
 #include <fstream>

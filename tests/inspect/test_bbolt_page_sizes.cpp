@@ -3,10 +3,10 @@
 
 // etcd's database has the page size of the system that created it: 16 KiB on Apple silicon, and 64 KiB on some arm64
 // servers. These tests read such files, intact and damaged.
-#include "cluster/archive/file_kind.h"
+#include "cluster/common/archive/file_kind.h"
 #include "cluster/inspect/outcomes/offline_store.h"
-#include "cluster/storage/bbolt/bbolt_page.h"
-#include "cluster/storage/bbolt/bbolt_writer.h"
+#include "cluster/server/storage/bbolt/bbolt_page.h"
+#include "cluster/server/storage/bbolt/bbolt_writer.h"
 #include "tests/inspect/fake_member.h"
 #include "tests/runner/test_class.h"
 

@@ -4,7 +4,7 @@
 #include "cluster/inspect/listing/database_dump.h"
 #include "cluster/inspect/outcomes/offline_store.h"
 #include "cluster/inspect/postmortem/postmortem.h"
-#include "cluster/storage/backend/lmdb_view.h"
+#include "cluster/server/storage/backend/lmdb_view.h"
 #include "tests/inspect/fake_member.h"
 #include "tests/runner/test_class.h"
 

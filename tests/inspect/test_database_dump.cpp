@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/listing/database_dump.h"
-#include "cluster/storage/backend/lmdb_backend.h"
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/snapshot/snapshot_database.h"
+#include "cluster/server/storage/backend/lmdb_backend.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/storage/snapshot/snapshot_database.h"
 #include "proto/etcd/kv.pb.h"
 #include "proto/etcd/lease.pb.h"
 #include "proto/etcd/rpc.pb.h"

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/base/text_encoding.h"
+#include "cluster/common/base/text_encoding.h"
 #include "cluster/inspect/values/value_format.h"
 #include "tests/inspect/value_samples.h"
 #include "tests/runner/test_class.h"

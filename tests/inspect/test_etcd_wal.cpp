@@ -3,12 +3,12 @@
 
 // Logs that a real etcd wrote, read and continued by us; ours, read by etcd's tool.
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/listing/wal_dump.h"
 #include "cluster/inspect/wal/wal_files.h"
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/snapshot/snapshot_files.h"
-#include "cluster/storage/wal/wal.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/storage/snapshot/snapshot_files.h"
+#include "cluster/server/storage/wal/wal.h"
 #include "proto/etcd/raft.pb.h"
 #include "proto/etcd/raft_internal.pb.h"
 #include "tests/inspect/etcd_process.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 #include "cluster/inspect/outcomes/offline_store.h"
-#include "cluster/storage/snapshot/snapshot_files.h"
+#include "cluster/server/storage/snapshot/snapshot_files.h"
 #include "tests/inspect/fake_member.h"
 #include "tests/runner/test_class.h"
 

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests cover what is said about a WAL's fields and entries. test_ctl_history lets real etcd judge the effects.
-#include "cluster/base/protobuf_fields.h"
+#include "cluster/common/base/protobuf_fields.h"
 #include "cluster/inspect/listing/wal_dump.h"
 #include "cluster/inspect/listing/wal_field_help.h"
 #include "cluster/inspect/listing/wal_filter.h"

@@ -6,7 +6,7 @@
 #include "cluster/inspect/listing/wal_bits.h"
 #include "cluster/inspect/wal/wal_files.h"
 #include "cluster/inspect/wal/wal_marks.h"
-#include "cluster/storage/wal/wal.h"
+#include "cluster/server/storage/wal/wal.h"
 #include "tests/runner/test_class.h"
 #include "tests/support/memory_file_system.h"
 

@@ -1,12 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/inspect/listing/wal_dump.h"
 #include "cluster/inspect/wal/wal_files.h"
 #include "cluster/inspect/wal/wal_overwrites.h"
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/wal/wal.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/storage/wal/wal.h"
 #include "proto/etcd/raft_internal.pb.h"
 #include "tests/runner/test_class.h"
 #include "tests/support/memory_file_system.h"

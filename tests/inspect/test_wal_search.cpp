@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/wal/wal_search.h"
 #include "tests/runner/test_class.h"
-#include "tests/storage/wal_fixture.h"
+#include "tests/server/storage/wal_fixture.h"
 #include "tests/support/memory_file_system.h"
 
 #include <QTest>

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests cover what the WAL workspace and `wal dump` say about records: summaries, filters, trees and the index.
-#include "cluster/base/protobuf_fields.h"
-#include "cluster/base/rng.h"
+#include "cluster/common/base/protobuf_fields.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/inspect/listing/wal_bits.h"
 #include "cluster/inspect/listing/wal_dump.h"
 #include "cluster/inspect/listing/wal_filter.h"

@@ -4,7 +4,7 @@
 // These functions build small protobuf values for the tests of decoded values.
 #pragma once
 
-#include "cluster/base/protobuf_fields.h"
+#include "cluster/common/base/protobuf_fields.h"
 
 #include <string>
 

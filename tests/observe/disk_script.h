@@ -4,8 +4,8 @@
 // DiskScript produces the events that nodes send about their logs and disks, with real WAL bytes, one step at a time.
 #pragma once
 
-#include "cluster/base/coding.h"
-#include "cluster/base/protobuf_fields.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/protobuf_fields.h"
 #include "cluster/observe/full_state_of.h"
 #include "cluster/observe/storage/disk_verdict.h"
 

@@ -4,11 +4,11 @@
 // EvidenceScript writes the events of nodes that are polled or proxied, and feeds them to everything that observes.
 #pragma once
 
+#include "cluster/common/telemetry/old_summaries.h"
 #include "cluster/observe/checks/checker.h"
 #include "cluster/observe/feed/feed.h"
 #include "cluster/observe/history.h"
 #include "cluster/observe/timeline_view.h"
-#include "cluster/telemetry/old_summaries.h"
 
 #include <map>
 #include <string>

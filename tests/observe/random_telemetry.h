@@ -4,7 +4,7 @@
 // Telemetry that no node would send: every field drawn at random, including numbers outside enumerations.
 #pragma once
 
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/observe/event.h"
 #include "proto/raftarium/telemetry.pb.h"
 

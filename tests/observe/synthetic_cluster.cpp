@@ -3,8 +3,8 @@
 
 #include "tests/observe/synthetic_cluster.h"
 
-#include "cluster/base/rng.h"
-#include "cluster/telemetry/operation_text.h"
+#include "cluster/common/base/rng.h"
+#include "cluster/common/telemetry/operation_text.h"
 
 #include <queue>
 

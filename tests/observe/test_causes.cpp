@@ -2,11 +2,11 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // What led to an event and what came of it, on a model cluster whose whole course is known.
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/causes/causal_graph.h"
 #include "cluster/observe/causes/put_trail.h"
 #include "cluster/observe/causes/why.h"
 #include "cluster/observe/causes/write_times.h"
-#include "cluster/telemetry/operation_text.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
 

@@ -3,11 +3,11 @@
 
 // The safety checks on telemetry made by hand: each property is seen to break, by its rule and with two facts; a sound
 // cluster keeps them all; what is missing is said.
-#include "cluster/base/clock.h"
-#include "cluster/base/rng.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/base/rng.h"
+#include "cluster/common/telemetry/old_summaries.h"
 #include "cluster/observe/checks/light_history.h"
 #include "cluster/observe/cluster_state.h"
-#include "cluster/telemetry/old_summaries.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
 

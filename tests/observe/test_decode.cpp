@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/telemetry/codec.h"
-#include "cluster/telemetry/operation_text.h"
+#include "cluster/common/telemetry/codec.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "proto/raftarium/telemetry.pb.h"
 #include "tests/observe/random_telemetry.h"
 #include "tests/runner/test_class.h"

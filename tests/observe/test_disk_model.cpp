@@ -78,7 +78,7 @@ private slots:
                 predictedReplay(excerpt.nodes[1]) == predictedReplay(script.node()));
     }
 
-    // The bytes are the example in cluster/storage/FORMATS.md.
+    // The bytes are the example in cluster/server/storage/FORMATS.md.
     void decodesARecordThatEndsAnywhere() {
         const std::string previous =
             QByteArray::fromHex("0e0000000000008208051094bbc7ed0e1a04080010000000").toStdString();

@@ -1,13 +1,13 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
+#include "cluster/common/telemetry/app_watch.h"
+#include "cluster/common/telemetry/old_summaries.h"
 #include "cluster/observe/feed/feed.h"
 #include "cluster/observe/feed/feed_links.h"
 #include "cluster/observe/feed/feed_writer.h"
 #include "cluster/observe/feed/sentences.h"
 #include "cluster/observe/history.h"
-#include "cluster/telemetry/app_watch.h"
-#include "cluster/telemetry/old_summaries.h"
 #include "tests/observe/random_telemetry.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // History against the plain rule: the state at t is every event up to t, reduced from nothing.
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/observe/flight_table.h"
 #include "cluster/observe/history.h"
 #include "tests/observe/synthetic_cluster.h"

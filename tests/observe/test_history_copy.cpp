@@ -2,10 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // A session that is saved while it goes on gives the same events back; without values, no byte of one is in the file.
+#include "cluster/common/telemetry/old_summaries.h"
 #include "cluster/observe/trace/history_copy.h"
 #include "cluster/observe/trace/trace_records.h"
 #include "cluster/observe/trace/without_values.h"
-#include "cluster/telemetry/old_summaries.h"
 #include "tests/observe/synthetic_cluster.h"
 #include "tests/runner/test_class.h"
 

@@ -2,11 +2,11 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check what the observer concludes about a named client's request, and that it concludes nothing more.
+#include "cluster/common/telemetry/old_summaries.h"
 #include "cluster/observe/caption/caption_finder.h"
 #include "cluster/observe/cluster_state.h"
 #include "cluster/observe/feed/feed.h"
 #include "cluster/observe/trace/state_events.h"
-#include "cluster/telemetry/old_summaries.h"
 #include "tests/runner/test_class.h"
 
 #include <QTest>

@@ -2,11 +2,11 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check that sources and facets survive recordings, excerpts, redaction and the history's file.
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/full_state_of.h"
 #include "cluster/observe/trace/event_writer.h"
 #include "cluster/observe/trace/time_range_copy.h"
 #include "cluster/observe/trace/without_values.h"
-#include "cluster/telemetry/operation_text.h"
 #include "tests/observe/evidence_script.h"
 #include "tests/runner/test_class.h"
 

@@ -3,10 +3,10 @@
 
 // This test fills every string and bytes field of every record by reflection, and redacts the records. A new field
 // makes it fail until withoutValues() removes the field or kHarmless lists it.
+#include "cluster/common/telemetry/codec.h"
 #include "cluster/observe/trace/trace_format.h"
 #include "cluster/observe/trace/trace_in_memory.h"
 #include "cluster/observe/trace/without_values.h"
-#include "cluster/telemetry/codec.h"
 #include "proto/raftarium/trace.pb.h"
 #include "tests/runner/test_class.h"
 

@@ -2,11 +2,11 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The reducer, kind by kind, and on anything.
+#include "cluster/common/telemetry/old_summaries.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/cluster_state.h"
 #include "cluster/observe/history.h"
 #include "cluster/observe/members_revision.h"
-#include "cluster/telemetry/old_summaries.h"
-#include "cluster/telemetry/operation_text.h"
 #include "tests/observe/random_telemetry.h"
 #include "tests/runner/test_class.h"
 

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The search for an order of calls, beside one that tries every order.
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/observe/checks/register_search.h"
 #include "tests/runner/test_class.h"
 

@@ -3,14 +3,14 @@
 
 // These tests check the captions of Raft's decisions on made-up events. test_cluster_captions checks them on real
 // nodes, and test_gui_translation that each sentence has a translation.
-#include "cluster/base/api_error.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/telemetry/old_summaries.h"
 #include "cluster/observe/caption/caption_finder.h"
 #include "cluster/observe/etcd_differences.h"
 #include "cluster/observe/feed/feed.h"
 #include "cluster/observe/feed/message_names.h"
 #include "cluster/observe/rules/message_decision.h"
 #include "cluster/observe/waits/waits.h"
-#include "cluster/telemetry/old_summaries.h"
 #include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/observe/cluster_state.h"
 #include "cluster/observe/timeline_view.h"
 #include "tests/observe/random_telemetry.h"

@@ -1,9 +1,9 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
+#include "cluster/common/telemetry/codec.h"
 #include "cluster/observe/history.h"
 #include "cluster/observe/trace/trace_file.h"
-#include "cluster/telemetry/codec.h"
 #include "tests/observe/random_telemetry.h"
 #include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"

@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check the names, deliveries and recent changes that WatchModel keeps, and that it stays small.
+#include "cluster/common/telemetry/app_watch.h"
 #include "cluster/observe/full_state_of.h"
 #include "cluster/observe/storage/watch_model.h"
-#include "cluster/telemetry/app_watch.h"
 #include "tests/observe/watch_script.h"
 #include "tests/runner/test_class.h"
 

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
+#include "cluster/common/telemetry/operation_codec.h"
 #include "cluster/observe/trace/without_values.h"
-#include "cluster/telemetry/operation_codec.h"
 #include "proto/raftarium/telemetry.pb.h"
 #include "tests/runner/test_class.h"
 

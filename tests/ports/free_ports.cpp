@@ -3,7 +3,7 @@
 
 #include "tests/ports/free_ports.h"
 
-#include "cluster/base/check.h"
+#include "cluster/common/base/check.h"
 #include "cluster/control/spec/ports.h"
 #include "tests/runner/claims.h"
 

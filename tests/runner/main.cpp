@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The main of test programs that show nothing.
-#include "cluster/base/audit.h"
+#include "cluster/common/base/audit.h"
 #include "tests/runner/test_class.h"
 
 #include <QCoreApplication>

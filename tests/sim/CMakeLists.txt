@@ -17,7 +17,7 @@ set_tests_properties(simulate_found simulate_replaced PROPERTIES LABELS sim TIME
 raftarium_tests(sim LABEL sim OPTIMISED SOURCES test_lights.cpp test_mutants.cpp test_one_election.cpp test_possible_logs.cpp test_power_loss.cpp test_rules.cpp test_sim.cpp test_sim_leases.cpp
   DEPS raftarium_control raftarium_sim)
 
-# The proof of the checkers: every seeded bug of the core (cluster/raft/mutant.h) against transcripts and simulations.
+# The proof of the checkers: every seeded bug of the core (cluster/server/raft/mutant.h) against transcripts and simulations.
 add_executable(mutant_run mutant_run.cpp)
 raftarium_use_mutants(mutant_run)
 target_link_libraries(mutant_run PRIVATE raftarium_sim raftarium_core_simulation raftarium_raft_group raftarium_transcripts

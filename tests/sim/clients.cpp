@@ -3,7 +3,7 @@
 
 #include "tests/sim/clients.h"
 
-#include "cluster/wire/requests.h"
+#include "cluster/server/wire/requests.h"
 #include "tests/sim/member.h"
 #include "tests/sim/trace_recorder.h"
 

@@ -5,7 +5,7 @@
 // answered is kept for the history checks.
 #pragma once
 
-#include "cluster/node/node.h"
+#include "cluster/server/node/node.h"
 #include "tests/sim/history.h"
 #include "tests/sim/world.h"
 

@@ -3,9 +3,9 @@
 
 #include "tests/sim/cluster_checks.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/raft/config.h"
-#include "cluster/wire/requests.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/server/raft/config.h"
+#include "cluster/server/wire/requests.h"
 
 #include <algorithm>
 

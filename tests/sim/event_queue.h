@@ -4,7 +4,7 @@
 // Simulated time: a clock that jumps from event to event. Events of the same instant run in the order they were made.
 #pragma once
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 
 #include <algorithm>
 #include <cstdint>

@@ -9,7 +9,7 @@
 // operation whose outcome is unknown may have taken effect at any time after it began, or never.
 #pragma once
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 
 #include <cstdint>
 #include <limits>

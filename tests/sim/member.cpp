@@ -3,8 +3,8 @@
 
 #include "tests/sim/member.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/node/start/data_directory.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/server/node/start/data_directory.h"
 #include "tests/sim/trace_recorder.h"
 
 #include <algorithm>

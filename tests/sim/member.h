@@ -5,7 +5,7 @@
 // store and start-up code, driven by events instead of threads.
 #pragma once
 
-#include "cluster/node/loop/loop.h"
+#include "cluster/server/node/loop/loop.h"
 #include "tests/sim/network.h"
 #include "tests/sim/sim_backend.h"
 #include "tests/support/fault_file_system.h"

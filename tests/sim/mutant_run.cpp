@@ -4,12 +4,12 @@
 // mutant_run MUTANT transcripts DIRECTORY... | scenarios all | core SEEDS [FROM] | cluster SEEDS | lights SEEDS [FROM]:
 // runs one kind of check on a core with the seeded bug of that number (0: none). Exit code 1 and a line "caught by ..."
 // if the check sees it, 0 if not. "lights" are the checks that the app makes, from telemetry alone.
-#include "cluster/base/audit.h"
+#include "cluster/common/base/audit.h"
 #include "cluster/observe/checks/checker.h"
-#include "cluster/raft/mutant.h"
+#include "cluster/server/raft/mutant.h"
 #include "tests/conformance/drivers.h"
-#include "tests/raft/core_simulation.h"
-#include "tests/raft/stale_read.h"
+#include "tests/server/raft/core_simulation.h"
+#include "tests/server/raft/stale_read.h"
 #include "tests/sim/simulation.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "tests/sim/network.h"
 
-#include "cluster/wire/message_codec.h"
+#include "cluster/server/wire/message_codec.h"
 #include "tests/sim/member.h"
 
 namespace raftarium::sim {

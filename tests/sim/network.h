@@ -5,8 +5,8 @@
 // sent meanwhile arrives after it, all at once). What is duplicated is decided by the members' own fault gate.
 #pragma once
 
-#include "cluster/node/messages/fault_gate.h"
-#include "cluster/node/messages/transport.h"
+#include "cluster/server/node/messages/fault_gate.h"
+#include "cluster/server/node/messages/transport.h"
 #include "tests/sim/world.h"
 
 #include <map>

@@ -3,7 +3,7 @@
 
 #include "tests/sim/options.h"
 
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 
 #include <initializer_list>
 

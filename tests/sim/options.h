@@ -4,7 +4,7 @@
 // The kind of run a seed stands for: sizes, switches and how much of each fault.
 #pragma once
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 
 #include <cstdint>
 

@@ -3,7 +3,7 @@
 
 #include "tests/sim/sim_backend.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 
 namespace raftarium::sim {
 namespace {

@@ -5,8 +5,8 @@
 // owner says so; copies and replacements go through the member's simulated disk.
 #pragma once
 
-#include "cluster/base/file_system.h"
-#include "cluster/storage/backend/lmdb_backend.h"
+#include "cluster/common/base/file_system.h"
+#include "cluster/server/storage/backend/lmdb_backend.h"
 #include "tests/support/memory_backend.h"
 
 #include <deque>

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // simulate: runs seeds one after another, stops at the first violation, and says how to see it again.
-#include "cluster/base/audit.h"
+#include "cluster/common/base/audit.h"
 #include "tests/sim/simulation.h"
 
 #include <CLI/CLI.hpp>

@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The lights of the app, which know telemetry alone, over simulated clusters under faults: sound members keep all
-// properties, and a seeded bug (cluster/raft/mutant.h) turns the light red that stands for what it breaks.
+// properties, and a seeded bug (cluster/server/raft/mutant.h) turns the light red that stands for what it breaks.
 // tests/e2e/cluster_lights does the same on real processes.
-#include "cluster/raft/mutant.h"
+#include "cluster/server/raft/mutant.h"
 #include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The proof of the checkers: each seeded bug of the core (cluster/raft/mutant.h) is seen by a transcript, by a
+// The proof of the checkers: each seeded bug of the core (cluster/server/raft/mutant.h) is seen by a transcript, by a
 // directed scenario, or by a simulation within a bounded number of seeds, and the core without a bug by none. The
 // quickest check that sees a bug is enough; with RAFTARIUM_MUTANTS=all (./dev sim --mutants) it prints which checks see
 // which bug.
-#include "cluster/raft/mutant.h"
+#include "cluster/server/raft/mutant.h"
 #include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
@@ -52,7 +52,7 @@ QString caughtBy(int mutant, const QString& kind, const QString& argument, int f
 }
 
 QStringList transcriptFolders() {
-    QStringList folders{raftarium::test::sourcePath("tests/raft/testdata")};
+    QStringList folders{raftarium::test::sourcePath("tests/server/raft/testdata")};
     const QString named = qEnvironmentVariable("RAFTARIUM_CONFORMANCE_DIR");
     const QString given = named.isEmpty() ? raftarium::test::sourcePath("../shared/conformance") : named;
     if (QDir(given + "/raft").exists()) folders << given;
@@ -90,7 +90,7 @@ private slots:
 
     void eachIsSeen_data() {
         QTest::addColumn<int>("mutant");
-        QFile header(raftarium::test::sourcePath("cluster/raft/mutant.h"));
+        QFile header(raftarium::test::sourcePath("cluster/server/raft/mutant.h"));
         QVERIFY(header.open(QIODevice::ReadOnly));
         auto names = QRegularExpression("^    (\\w+) = (\\d+),", QRegularExpression::MultilineOption)
                          .globalMatch(QString::fromUtf8(header.readAll()));

@@ -5,7 +5,7 @@
 // segments, snapshot files and the syncs of all of them), and between any two events of the process. Afterwards nothing
 // that was acknowledged is missing, nothing was applied twice, and when the work is done the store's hash is that of a
 // run without a loss.
-#include "cluster/wire/requests.h"
+#include "cluster/server/wire/requests.h"
 #include "tests/runner/test_class.h"
 #include "tests/sim/faults.h"
 #include "tests/sim/member.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // What needs hours of a real clock: lease checkpoints by the node. Three members in simulated time.
-#include "cluster/wire/requests.h"
+#include "cluster/server/wire/requests.h"
 #include "tests/runner/test_class.h"
 #include "tests/sim/faults.h"
 #include "tests/sim/network.h"

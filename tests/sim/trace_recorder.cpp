@@ -3,7 +3,7 @@
 
 #include "tests/sim/trace_recorder.h"
 
-#include "cluster/node/telemetry/telemetry_values.h"
+#include "cluster/server/node/telemetry/telemetry_values.h"
 #include "proto/raftarium/telemetry.pb.h"
 #include "tests/sim/member.h"
 

@@ -5,9 +5,9 @@
 // trace file, to whoever listens, or both.
 #pragma once
 
-#include "cluster/node/loop/loop.h"
-#include "cluster/node/telemetry/telemetry_hub.h"
 #include "cluster/observe/trace/trace_file.h"
+#include "cluster/server/node/loop/loop.h"
+#include "cluster/server/node/telemetry/telemetry_hub.h"
 #include "tests/sim/world.h"
 
 #include <functional>

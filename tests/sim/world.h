@@ -4,7 +4,7 @@
 // What all parts of one simulated run share.
 #pragma once
 
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 #include "tests/sim/cluster_checks.h"
 #include "tests/sim/event_queue.h"
 #include "tests/sim/options.h"

@@ -4,7 +4,7 @@
 // Wraps another file system, counts the operations that change it, and makes chosen ones fail.
 #pragma once
 
-#include "cluster/base/file_system.h"
+#include "cluster/common/base/file_system.h"
 
 #include <cstdint>
 #include <functional>

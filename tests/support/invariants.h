@@ -6,7 +6,7 @@
 // tests and the simulator. Each check returns the first fault as a sentence.
 #pragma once
 
-#include "cluster/raft/raft.h"
+#include "cluster/server/raft/raft.h"
 
 #include <map>
 #include <optional>

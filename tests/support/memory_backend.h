@@ -5,7 +5,7 @@
 // back to it. Views share the tables until the writer changes them. Use it from one thread.
 #pragma once
 
-#include "cluster/mvcc/backend/backend.h"
+#include "cluster/server/mvcc/backend/backend.h"
 
 #include <absl/container/btree_map.h>
 

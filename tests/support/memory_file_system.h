@@ -13,8 +13,8 @@
 // Not safe for use from several threads at once.
 #pragma once
 
-#include "cluster/base/file_system.h"
-#include "cluster/base/rng.h"
+#include "cluster/common/base/file_system.h"
+#include "cluster/common/base/rng.h"
 
 #include <map>
 #include <memory>

@@ -5,11 +5,11 @@
 // nothing, or mislead.
 #pragma once
 
-#include "cluster/archive/zip_reader.h"
-#include "cluster/archive/zip_writer.h"
+#include "cluster/common/archive/zip_reader.h"
+#include "cluster/common/archive/zip_writer.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/observe/trace/trace_in_memory.h"
-#include "cluster/storage/snapshot/snapshot_files.h"
+#include "cluster/server/storage/snapshot/snapshot_files.h"
 #include "tests/inspect/fake_member.h"
 #include "tests/runner/paths.h"
 

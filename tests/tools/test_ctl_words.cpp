@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check how command lines are normalized, and which exit code each program returns.
-#include "cluster/base/api_error.h"
+#include "cluster/common/base/api_error.h"
 #include "cluster/tools/ctl/ctl_check.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_program.h"

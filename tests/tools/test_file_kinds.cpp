@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests give every kind of file to every command that reads a path. The commands run inside this process.
-#include "cluster/archive/file_use.h"
+#include "cluster/common/archive/file_use.h"
 #include "cluster/control/rewind/situation_file.h"
 #include "cluster/tools/ctl/ctl_program.h"
 #include "cluster/tools/ctl/ctl_words.h"

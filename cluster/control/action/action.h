@@ -9,10 +9,10 @@
 // action_needs.cpp; the compiler and tests/control/test_control_actions ask for the rest.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/admin_client.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/action/key_set.h"
+#include "cluster/control/client/admin_client.h"
 #include "cluster/control/spec/pace.h"
 
 #include <nlohmann/json_fwd.hpp>
@@ -145,7 +145,7 @@ struct TransferLeadership {  // from whoever leads to this node
     friend bool operator==(const TransferLeadership&, const TransferLeadership&) = default;
 };
 
-// --- the cluster clock (cluster/clock/README.md) ---
+// --- the cluster clock (cluster/common/clock/README.md) ---
 struct StopClock {
     friend bool operator==(const StopClock&, const StopClock&) = default;
 };

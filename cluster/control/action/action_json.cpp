@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/base/byte_text.h"
-#include "cluster/clock/cluster_clock.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/clock/cluster_clock.h"
 #include "cluster/control/action/action_words.h"
 
 #include <absl/strings/str_join.h>

@@ -5,7 +5,7 @@
 // lesson can run on etcd all use this, and a new kind does not compile until it has been added.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/control/action/action.h"
 #include "cluster/control/capabilities.h"
 

@@ -3,8 +3,8 @@
 
 #include "cluster/control/action/action_words.h"
 
-#include "cluster/base/numbers.h"
-#include "cluster/clock/cluster_clock.h"
+#include "cluster/common/base/numbers.h"
+#include "cluster/common/clock/cluster_clock.h"
 
 #include <absl/time/time.h>
 

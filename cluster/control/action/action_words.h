@@ -26,7 +26,7 @@
 //   keys(json, help, std::vector<KeySet>&)     words such as app/theme app/session/*: all that follow
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/control/action/action.h"
 
 #include <utility>

@@ -3,8 +3,8 @@
 
 #include "cluster/control/action/command_text.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>

@@ -5,9 +5,9 @@
 // several clusters run or etcdctl is an old one. All command lines of the app are made here.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/base/shell_word.h"
-#include "cluster/client/credentials.h"
+#include "cluster/common/base/result.h"
+#include "cluster/common/base/shell_word.h"
+#include "cluster/control/client/credentials.h"
 #include "cluster/control/spec/cluster_spec.h"
 
 #include <cstdint>

@@ -3,7 +3,7 @@
 
 #include "cluster/control/action/key_set.h"
 
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/byte_text.h"
 
 #include <utility>
 

@@ -3,7 +3,7 @@
 
 #include "cluster/control/chaos/chaos_plan.h"
 
-#include "cluster/base/rng.h"
+#include "cluster/common/base/rng.h"
 
 #include <algorithm>
 #include <map>

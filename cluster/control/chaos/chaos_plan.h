@@ -7,7 +7,7 @@
 //   0 ms  kill n3        4200 ms  start n3       2600 ms  disk slow n1 240ms      9100 ms  disk heal n1 ...
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/action/action.h"
 
 #include <cstdint>

@@ -3,8 +3,8 @@
 
 #include "cluster/control/connect/connect.h"
 
-#include "cluster/base/api_error.h"
-#include "cluster/base/url.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/base/url.h"
 #include "cluster/control/connect/connect_failure.h"
 #include "cluster/control/connect/connected_cluster.h"
 #include "cluster/control/spec/login.h"

@@ -3,11 +3,11 @@
 
 #include "cluster/control/connect/connect_failure.h"
 
-#include "cluster/base/api_error.h"
-#include "cluster/base/byte_text.h"
-#include "cluster/base/url.h"
-#include "cluster/client/port_protocol.h"
-#include "cluster/client/tls_check.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/url.h"
+#include "cluster/control/client/port_protocol.h"
+#include "cluster/control/client/tls_check.h"
 
 #include <utility>
 

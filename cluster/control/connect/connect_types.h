@@ -4,8 +4,8 @@
 // These types describe a request to connect to a cluster (connect.h), and its result.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/credentials.h"
+#include "cluster/common/base/result.h"
+#include "cluster/control/client/credentials.h"
 #include "cluster/control/controller.h"
 
 #include <cstdint>

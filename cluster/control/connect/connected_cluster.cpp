@@ -3,7 +3,7 @@
 
 #include "cluster/control/connect/connected_cluster.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/control/join/foreign_members.h"
 #include "cluster/control/store/store_actions.h"
 #include "cluster/control/supervisor/action_event.h"

@@ -3,7 +3,7 @@
 
 #include "cluster/control/connect/member_monitor.h"
 
-#include "cluster/client/backoff.h"
+#include "cluster/control/client/backoff.h"
 #include "cluster/control/connect/connect_types.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "cluster/control/connect/member_table.h"
 
-#include "cluster/base/url.h"
+#include "cluster/common/base/url.h"
 #include "cluster/control/spec/paths.h"
 
 #include <algorithm>

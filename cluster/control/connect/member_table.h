@@ -5,8 +5,8 @@
 // for the member that its header names, whichever member has advertised the URL. The table does no I/O.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/member_probe.h"
+#include "cluster/common/base/result.h"
+#include "cluster/control/client/member_probe.h"
 
 #include <chrono>
 #include <cstdint>

@@ -3,7 +3,7 @@
 
 #include "cluster/control/connect/url_poller.h"
 
-#include "cluster/client/backoff.h"
+#include "cluster/control/client/backoff.h"
 
 namespace raftarium::control {
 namespace {

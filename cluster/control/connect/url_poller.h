@@ -5,7 +5,7 @@
 // failure it disconnects, and backs off before it tries again.
 #pragma once
 
-#include "cluster/client/member_probe.h"
+#include "cluster/control/client/member_probe.h"
 
 #include <atomic>
 #include <chrono>

@@ -3,7 +3,7 @@
 
 #include "cluster/control/feed/event_order.h"
 
-#include "cluster/telemetry/sampling.h"
+#include "cluster/common/telemetry/sampling.h"
 
 #include <algorithm>
 #include <iterator>

@@ -4,7 +4,7 @@
 // An EventSource delivers the events of some of a cluster's nodes to a LiveFeed.
 #pragma once
 
-#include "cluster/client/admin_client.h"
+#include "cluster/control/client/admin_client.h"
 #include "cluster/control/spec/cluster_spec.h"
 
 #include <memory>

@@ -3,12 +3,12 @@
 
 #include "cluster/control/feed/key_change_watch.h"
 
-#include "cluster/client/backoff.h"
-#include "cluster/client/etcd_client.h"
-#include "cluster/client/member_probe.h"
-#include "cluster/telemetry/app_watch.h"
-#include "cluster/telemetry/codec.h"
-#include "cluster/telemetry/secret_key.h"
+#include "cluster/common/telemetry/app_watch.h"
+#include "cluster/common/telemetry/codec.h"
+#include "cluster/common/telemetry/secret_key.h"
+#include "cluster/control/client/backoff.h"
+#include "cluster/control/client/etcd_client.h"
+#include "cluster/control/client/member_probe.h"
 
 #include <algorithm>
 #include <utility>

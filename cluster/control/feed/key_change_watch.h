@@ -5,7 +5,7 @@
 // cluster is too busy, it cancels the watch for a while instead of downloading every change.
 #pragma once
 
-#include "cluster/client/watch_budget.h"
+#include "cluster/control/client/watch_budget.h"
 #include "cluster/observe/event.h"
 
 #include <chrono>

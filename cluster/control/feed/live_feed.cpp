@@ -3,7 +3,7 @@
 
 #include "cluster/control/feed/live_feed.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/feed/polling_source.h"
 

@@ -3,9 +3,9 @@
 
 #include "cluster/control/feed/polling_source.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/telemetry/codec.h"
 #include "cluster/control/feed/polled_node.h"
-#include "cluster/telemetry/codec.h"
 #include "proto/raftarium/telemetry.pb.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "cluster/control/feed/stream_positions.h"
 
-#include "cluster/os/process_stat.h"
+#include "cluster/common/os/process_stat.h"
 
 #include <algorithm>
 

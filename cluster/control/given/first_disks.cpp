@@ -3,10 +3,10 @@
 
 #include "cluster/control/given/first_disks.h"
 
+#include "cluster/common/os/atomic_write.h"
 #include "cluster/control/given/log_notation.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/supervisor/store_tool.h"
-#include "cluster/os/atomic_write.h"
 
 #include <filesystem>
 

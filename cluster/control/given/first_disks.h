@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/spec/cluster_spec.h"
 
 // These functions write the first disks of a cluster that starts from given logs.

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/control/given/given_logs.h"
 
 #include <optional>

@@ -3,7 +3,7 @@
 
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/given/given_logs.h"
 
 #include <optional>

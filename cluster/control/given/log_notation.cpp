@@ -3,7 +3,7 @@
 
 #include "cluster/control/given/log_notation.h"
 
-#include "cluster/base/text_encoding.h"
+#include "cluster/common/base/text_encoding.h"
 #include "cluster/control/given/impossible_logs.h"
 #include "cluster/control/given/log_line.h"
 #include "cluster/control/given/log_tokens.h"

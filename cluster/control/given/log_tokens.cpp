@@ -3,7 +3,7 @@
 
 #include "cluster/control/given/log_tokens.h"
 
-#include "cluster/base/numbers.h"
+#include "cluster/common/base/numbers.h"
 
 #include <absl/strings/ascii.h>
 

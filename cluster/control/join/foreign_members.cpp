@@ -3,7 +3,7 @@
 
 #include "cluster/control/join/foreign_members.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/control/spec/spec_file.h"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 // These functions turn the members of a remote cluster into the nodes of a ClusterSpec.
 #pragma once
 
-#include "cluster/client/etcd_types.h"
+#include "cluster/control/client/etcd_types.h"
 #include "cluster/control/connect/member_table.h"
 #include "cluster/control/spec/cluster_spec.h"
 

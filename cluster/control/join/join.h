@@ -9,8 +9,8 @@
 // supervised it calls leave() at the end. Where that could not happen, abandonedJoins() has it.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/etcd_client.h"
+#include "cluster/common/base/result.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/control/spec/cluster_spec.h"
 
 #include <chrono>

@@ -2,12 +2,12 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // What is found before a cluster is joined.
-#include "cluster/base/api_error.h"
-#include "cluster/base/coding.h"
-#include "cluster/base/url.h"
-#include "cluster/base/version.h"
-#include "cluster/client/tls_check.h"
-#include "cluster/client/users_client.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/url.h"
+#include "cluster/common/base/version.h"
+#include "cluster/control/client/tls_check.h"
+#include "cluster/control/client/users_client.h"
 #include "cluster/control/join/join.h"
 #include "cluster/control/join/learner_checks.h"
 #include "cluster/control/join/way_check.h"

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Joining a cluster of others, and leaving it.
-#include "cluster/base/coding.h"
-#include "cluster/base/url.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/url.h"
 #include "cluster/control/controller.h"
 #include "cluster/control/join/foreign_members.h"
 #include "cluster/control/join/join.h"

@@ -3,8 +3,8 @@
 
 #include "cluster/control/join/learner.h"
 
-#include "cluster/base/api_error.h"
-#include "cluster/client/etcd_client.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/paths.h"
 

@@ -3,7 +3,7 @@
 
 #include "cluster/control/join/learner_checks.h"
 
-#include "cluster/base/url.h"
+#include "cluster/common/base/url.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/store/node_access.h"
 

@@ -3,7 +3,7 @@
 
 #include "cluster/control/join/peer_address.h"
 
-#include "cluster/base/url.h"
+#include "cluster/common/base/url.h"
 #include "cluster/control/join/socket_address.h"
 #include "cluster/control/spec/paths.h"
 

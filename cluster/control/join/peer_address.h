@@ -4,7 +4,7 @@
 // Where the members of a cluster elsewhere find a new member on this machine, and whether they do.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/fd.h"
 
 #include <chrono>

@@ -3,9 +3,9 @@
 
 #include "cluster/control/join/way_check.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/base/url.h"
-#include "cluster/client/tls_check.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/url.h"
+#include "cluster/control/client/tls_check.h"
 #include "cluster/control/join/socket_address.h"
 
 #include <algorithm>

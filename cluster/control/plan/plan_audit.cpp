@@ -3,7 +3,7 @@
 
 #include "cluster/control/plan/plan_audit.h"
 
-#include "cluster/base/audit.h"
+#include "cluster/common/base/audit.h"
 
 #include <algorithm>
 #include <numeric>

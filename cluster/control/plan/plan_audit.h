@@ -5,8 +5,8 @@
 // of order.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/txn.h"
+#include "cluster/common/base/result.h"
+#include "cluster/control/client/txn.h"
 #include "cluster/control/plan/write_plan.h"
 
 #include <vector>

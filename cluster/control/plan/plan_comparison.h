@@ -4,8 +4,8 @@
 // compareWithCluster() turns a WritePlan into a preview, by reading its keys in the target cluster.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/etcd_types.h"
+#include "cluster/common/base/result.h"
+#include "cluster/control/client/etcd_types.h"
 #include "cluster/control/plan/write_plan.h"
 #include "cluster/control/progress.h"
 

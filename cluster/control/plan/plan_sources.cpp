@@ -3,9 +3,9 @@
 
 #include "cluster/control/plan/plan_sources.h"
 
-#include "cluster/base/api_error.h"
-#include "cluster/base/byte_text.h"
-#include "cluster/client/etcd_client.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/control/store/key_file.h"
 #include "cluster/control/store/key_spans.h"
 #include "cluster/control/store/name_examples.h"

@@ -4,9 +4,9 @@
 // These functions list the keys that a WritePlan wants to write. They block, and only read.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/paged_range.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/action/key_set.h"
+#include "cluster/control/client/paged_range.h"
 #include "cluster/control/plan/write_plan.h"
 #include "cluster/control/progress.h"
 

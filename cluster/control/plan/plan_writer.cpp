@@ -3,11 +3,11 @@
 
 #include "cluster/control/plan/plan_writer.h"
 
-#include "cluster/base/api_error.h"
-#include "cluster/base/audit.h"
-#include "cluster/base/byte_text.h"
-#include "cluster/client/etcd_client.h"
-#include "cluster/client/txn.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/base/audit.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/control/client/etcd_client.h"
+#include "cluster/control/client/txn.h"
 #include "cluster/control/plan/plan_audit.h"
 #include "cluster/control/plan/plan_comparison.h"
 #include "cluster/control/spec/paths.h"

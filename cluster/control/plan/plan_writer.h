@@ -6,8 +6,8 @@
 // writes the copy and deletes the source in one transaction, so a key is never lost between the two.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/etcd_types.h"
+#include "cluster/common/base/result.h"
+#include "cluster/control/client/etcd_types.h"
 #include "cluster/control/plan/write_plan.h"
 #include "cluster/control/progress.h"
 

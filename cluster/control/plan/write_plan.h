@@ -8,7 +8,7 @@
 //   3. writePlan() writes each key only if it is still as the preview saw it (plan_writer.h).
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 
 #include <array>
 #include <cstdint>

@@ -4,7 +4,7 @@
 // These functions send the client requests that create roles and users or enable authentication.
 #pragma once
 
-#include "cluster/client/etcd_types.h"
+#include "cluster/control/client/etcd_types.h"
 #include "cluster/control/requests/client_request.h"
 
 namespace raftarium::control {

@@ -3,7 +3,7 @@
 
 #include "cluster/control/requests/client_reporter.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 
 #include "cluster/control/requests/client_request.h"
 
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/etcd_client.h"
 
 #include <absl/strings/numbers.h>
 

@@ -24,8 +24,8 @@
 //     at n1 auth on                          enables authentication; later requests need --user ada:pen
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/users_client.h"
+#include "cluster/common/base/result.h"
+#include "cluster/control/client/users_client.h"
 
 #include <cstdint>
 #include <optional>

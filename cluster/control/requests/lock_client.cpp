@@ -3,11 +3,11 @@
 
 #include "cluster/control/requests/lock_client.h"
 
-#include "cluster/base/api_error.h"
-#include "cluster/client/key_writer.h"
-#include "cluster/clock/alarm.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/clock/alarm.h"
+#include "cluster/common/telemetry/app_watch.h"
+#include "cluster/control/client/key_writer.h"
 #include "cluster/control/requests/request_status.h"
-#include "cluster/telemetry/app_watch.h"
 
 #include <condition_variable>
 #include <mutex>

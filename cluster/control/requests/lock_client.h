@@ -6,7 +6,7 @@
 
 #pragma once
 
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/control/requests/client_reporter.h"
 
 #include <functional>

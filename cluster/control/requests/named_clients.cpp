@@ -3,7 +3,7 @@
 
 #include "cluster/control/requests/named_clients.h"
 
-#include "cluster/client/receipt.h"
+#include "cluster/control/client/receipt.h"
 #include "cluster/control/requests/lock_client.h"
 #include "cluster/control/requests/request_status.h"
 #include "cluster/control/spec/tls_files.h"

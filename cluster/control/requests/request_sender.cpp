@@ -3,11 +3,11 @@
 
 #include "cluster/control/requests/request_sender.h"
 
-#include "cluster/base/api_error.h"
-#include "cluster/base/coding.h"
-#include "cluster/client/etcd_client.h"
-#include "cluster/client/key_writer.h"
-#include "cluster/client/receipt.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/control/client/etcd_client.h"
+#include "cluster/control/client/key_writer.h"
+#include "cluster/control/client/receipt.h"
 #include "cluster/control/requests/auth_requests.h"
 #include "cluster/control/store/store_actions.h"
 

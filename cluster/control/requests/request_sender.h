@@ -4,7 +4,7 @@
 // These functions send the client requests that need no state between calls. Watches are in watch_set.h.
 #pragma once
 
-#include "cluster/client/etcd_types.h"
+#include "cluster/control/client/etcd_types.h"
 #include "cluster/control/requests/client_request.h"
 
 #include <cstdint>

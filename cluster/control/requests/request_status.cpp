@@ -3,10 +3,10 @@
 
 #include "cluster/control/requests/request_status.h"
 
-#include "cluster/base/lease_id.h"
+#include "cluster/common/base/lease_id.h"
+#include "cluster/common/telemetry/compare_failed.h"
+#include "cluster/common/telemetry/secret_key.h"
 #include "cluster/control/store/store_actions.h"
-#include "cluster/telemetry/compare_failed.h"
-#include "cluster/telemetry/secret_key.h"
 
 namespace raftarium::control {
 namespace {

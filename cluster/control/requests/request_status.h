@@ -4,9 +4,9 @@
 // These functions describe requests and their results as a telemetry::ClientStatus.
 #pragma once
 
+#include "cluster/common/telemetry/client_status.h"
 #include "cluster/control/action/action.h"
 #include "cluster/control/requests/request_sender.h"
-#include "cluster/telemetry/client_status.h"
 
 #include <optional>
 

@@ -4,7 +4,7 @@
 // WatchSet holds the watches of the named clients until they are canceled, and reports their events.
 #pragma once
 
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/control/requests/client_reporter.h"
 #include "cluster/control/requests/request_sender.h"
 

@@ -3,7 +3,7 @@
 
 #include "cluster/control/rewind/branch_titles.h"
 
-#include "cluster/clock/clock_file.h"
+#include "cluster/common/clock/clock_file.h"
 #include "cluster/control/rewind/run_files.h"
 #include "cluster/control/rewind/run_recorder.h"
 

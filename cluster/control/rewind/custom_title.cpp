@@ -3,10 +3,10 @@
 
 #include "cluster/control/rewind/custom_title.h"
 
-#include "cluster/base/text_encoding.h"
+#include "cluster/common/base/text_encoding.h"
+#include "cluster/common/os/atomic_write.h"
 #include "cluster/control/rewind/run_paths.h"
 #include "cluster/control/supervisor/node_command.h"
-#include "cluster/os/atomic_write.h"
 
 #include <absl/strings/ascii.h>
 

@@ -4,7 +4,7 @@
 // A user's title for a run is a file in the run's directory, so it follows the run into a branch or a situation.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <string>
 

@@ -4,7 +4,7 @@
 // A full disk has many symptoms, such as a node that exits during a replay. These functions recognize and report it.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <string>
 

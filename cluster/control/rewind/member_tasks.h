@@ -6,7 +6,7 @@
 // leaves that change ready to continue. It is not thread-safe.
 #pragma once
 
-#include "cluster/clock/clock_file.h"
+#include "cluster/common/clock/clock_file.h"
 #include "cluster/control/action/action.h"
 #include "cluster/control/supervisor/stepped_task.h"
 

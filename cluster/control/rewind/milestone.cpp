@@ -3,10 +3,10 @@
 
 #include "cluster/control/rewind/milestone.h"
 
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/control/action/timer_actions.h"
 #include "cluster/observe/feed/message_names.h"
-#include "cluster/telemetry/operation_text.h"
 
 #include <absl/strings/str_join.h>
 #include <absl/strings/str_split.h>

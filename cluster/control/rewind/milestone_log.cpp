@@ -3,12 +3,12 @@
 
 #include "cluster/control/rewind/milestone_log.h"
 
-#include "cluster/base/clock.h"
-#include "cluster/base/coding.h"
-#include "cluster/base/json_limits.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/json_limits.h"
+#include "cluster/common/telemetry/codec.h"
 #include "cluster/control/action/timer_actions.h"
 #include "cluster/observe/action_names.h"
-#include "cluster/telemetry/codec.h"
 #include "proto/raftarium/telemetry.pb.h"
 
 #include <nlohmann/json.hpp>

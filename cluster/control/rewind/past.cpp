@@ -3,7 +3,7 @@
 
 #include "cluster/control/rewind/past.h"
 
-#include "cluster/clock/clock_file.h"
+#include "cluster/common/clock/clock_file.h"
 
 #include <absl/strings/str_format.h>
 

@@ -5,9 +5,9 @@
 // rewinding works. All times are cluster time.
 #pragma once
 
-#include "cluster/base/clock.h"
-#include "cluster/base/result.h"
-#include "cluster/base/text.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/base/result.h"
+#include "cluster/common/base/text.h"
 
 #include <optional>
 #include <string>

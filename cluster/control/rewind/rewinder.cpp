@@ -4,7 +4,7 @@
 // This file has the session of a rewindable cluster. rewinder_travel.cpp moves the cluster to other moments.
 #include "cluster/control/rewind/rewinder.h"
 
-#include "cluster/base/audit.h"
+#include "cluster/common/base/audit.h"
 #include "cluster/control/rewind/custom_title.h"
 #include "cluster/control/rewind/run_files.h"
 #include "cluster/control/spec/paths.h"

@@ -2,7 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file replaces the current run of a rewindable cluster with another one, and returns to it if that fails.
-#include "cluster/base/audit.h"
+#include "cluster/common/base/audit.h"
+#include "cluster/common/os/atomic_write.h"
 #include "cluster/control/rewind/custom_title.h"
 #include "cluster/control/rewind/full_disk.h"
 #include "cluster/control/rewind/rewinder.h"
@@ -10,7 +11,6 @@
 #include "cluster/control/rewind/stored_disks.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
-#include "cluster/os/atomic_write.h"
 
 #include <algorithm>
 #include <filesystem>

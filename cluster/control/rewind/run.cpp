@@ -3,9 +3,9 @@
 
 #include "cluster/control/rewind/run.h"
 
-#include "cluster/base/audit.h"
-#include "cluster/base/json_limits.h"
-#include "cluster/clock/clock_file.h"
+#include "cluster/common/base/audit.h"
+#include "cluster/common/base/json_limits.h"
+#include "cluster/common/clock/clock_file.h"
 #include "cluster/control/spec/paths.h"
 #include "proto/raftarium/run.pb.h"
 

@@ -3,16 +3,16 @@
 
 #include "cluster/control/rewind/run_files.h"
 
-#include "cluster/base/audit.h"
-#include "cluster/base/json_limits.h"
-#include "cluster/base/numbers.h"
+#include "cluster/common/base/audit.h"
+#include "cluster/common/base/json_limits.h"
+#include "cluster/common/base/numbers.h"
+#include "cluster/common/os/atomic_write.h"
 #include "cluster/control/rewind/custom_title.h"
 #include "cluster/control/rewind/stored_disks.h"
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/node_command.h"
-#include "cluster/os/atomic_write.h"
 
 #include <nlohmann/json.hpp>
 

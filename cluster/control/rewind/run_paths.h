@@ -4,7 +4,7 @@
 // These functions name the files of a rewindable cluster, which run_files.h describes.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <string>
 

@@ -3,11 +3,11 @@
 
 #include "cluster/control/rewind/run_recorder.h"
 
-#include "cluster/base/protobuf_fields.h"
+#include "cluster/common/base/protobuf_fields.h"
+#include "cluster/common/os/atomic_write.h"
+#include "cluster/common/telemetry/codec.h"
 #include "cluster/observe/trace/encoded_record.h"
 #include "cluster/observe/trace/trace_records.h"
-#include "cluster/os/atomic_write.h"
-#include "cluster/telemetry/codec.h"
 #include "proto/raftarium/trace.pb.h"
 
 #include <algorithm>

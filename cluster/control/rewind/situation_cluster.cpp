@@ -3,6 +3,7 @@
 
 #include "cluster/control/rewind/situation_cluster.h"
 
+#include "cluster/common/os/atomic_write.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/rewind/run_files.h"
 #include "cluster/control/rewind/stored_disks.h"
@@ -10,7 +11,6 @@
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/ports.h"
 #include "cluster/control/spec/spec_file.h"
-#include "cluster/os/atomic_write.h"
 
 #include <algorithm>
 #include <cerrno>

@@ -4,7 +4,7 @@
 // createSituationCluster() turns the unpacked files of a situation into a cluster on this computer.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/spec/cluster_spec.h"
 
 #include <string>

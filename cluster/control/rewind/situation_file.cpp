@@ -3,11 +3,12 @@
 
 #include "cluster/control/rewind/situation_file.h"
 
-#include "cluster/archive/file_use.h"
-#include "cluster/archive/zip_reader.h"
-#include "cluster/archive/zip_writer.h"
-#include "cluster/base/byte_text.h"
-#include "cluster/base/json_limits.h"
+#include "cluster/common/archive/file_use.h"
+#include "cluster/common/archive/zip_reader.h"
+#include "cluster/common/archive/zip_writer.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/json_limits.h"
+#include "cluster/common/os/atomic_write.h"
 #include "cluster/control/controller.h"
 #include "cluster/control/rewind/custom_title.h"
 #include "cluster/control/rewind/full_disk.h"
@@ -16,7 +17,6 @@
 #include "cluster/control/spec/data_home.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
-#include "cluster/os/atomic_write.h"
 
 #include <nlohmann/json.hpp>
 

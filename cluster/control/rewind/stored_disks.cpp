@@ -3,14 +3,14 @@
 
 #include "cluster/control/rewind/stored_disks.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/os/atomic_write.h"
 #include "cluster/control/fd.h"
 #include "cluster/control/rewind/run_paths.h"
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/node_command.h"
-#include "cluster/os/atomic_write.h"
 
 #include <cerrno>
 #include <fcntl.h>
@@ -71,7 +71,7 @@ void punchTrailingZeros(const fs::path& path) {
 }
 
 // Returns a segment up to a page after its last frame, if that is small. A frame may itself end in zeros, so this
-// follows the frames' lengths (cluster/storage/FORMATS.md).
+// follows the frames' lengths (cluster/server/storage/FORMATS.md).
 std::optional<std::string> trimmedSegment(const fs::path& path) {
     constexpr std::size_t kLengthBytes = 8, kPaddingShift = 56, kPaddingMask = 7;
     const auto bytes = readSegment(path);

@@ -5,8 +5,8 @@
 // WAL segment, and a node preallocates those again when it starts.
 #pragma once
 
-#include "cluster/archive/zip_reader.h"
-#include "cluster/archive/zip_writer.h"
+#include "cluster/common/archive/zip_reader.h"
+#include "cluster/common/archive/zip_writer.h"
 #include "cluster/control/spec/cluster_spec.h"
 
 #include <functional>

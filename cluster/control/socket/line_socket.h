@@ -4,7 +4,7 @@
 // Lines over a unix socket.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/fd.h"
 
 #include <string>

@@ -3,10 +3,10 @@
 
 #include "cluster/control/socket/remote_cluster.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/json_limits.h"
-#include "cluster/client/receipt.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/json_limits.h"
 #include "cluster/control/action/action_needs.h"
+#include "cluster/control/client/receipt.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/socket/line_socket.h"
 #include "cluster/control/socket/rewind_protocol.h"

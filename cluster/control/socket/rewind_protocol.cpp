@@ -3,7 +3,7 @@
 
 #include "cluster/control/socket/rewind_protocol.h"
 
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/byte_text.h"
 #include "cluster/control/socket/text_json.h"
 
 #include <nlohmann/json.hpp>

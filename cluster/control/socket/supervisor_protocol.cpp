@@ -3,18 +3,18 @@
 
 #include "cluster/control/socket/supervisor_protocol.h"
 
-#include "cluster/base/api_error.h"
-#include "cluster/base/coding.h"
-#include "cluster/base/json_limits.h"
-#include "cluster/client/receipt.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/json_limits.h"
+#include "cluster/common/telemetry/codec.h"
+#include "cluster/common/telemetry/old_summaries.h"
+#include "cluster/control/client/receipt.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/socket/rewind_protocol.h"
 #include "cluster/control/socket/text_json.h"
 #include "cluster/control/spec/login.h"
 #include "cluster/control/spec/spec_file.h"
-#include "cluster/telemetry/codec.h"
-#include "cluster/telemetry/old_summaries.h"
 #include "proto/raftarium/trace.pb.h"
 
 #include <google/protobuf/util/json_util.h>

@@ -23,7 +23,7 @@
 //   subscriber          {"echo":true}                         comes back after the events that were sent before it
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/controller.h"
 
 #include <nlohmann/json_fwd.hpp>

@@ -3,7 +3,7 @@
 
 #include "cluster/control/socket/supervisor_socket.h"
 
-#include "cluster/client/receipt.h"
+#include "cluster/control/client/receipt.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/socket/line_socket.h"
 #include "cluster/control/socket/supervisor_protocol.h"

@@ -4,7 +4,7 @@
 // The supervisor's socket: answers requests of other processes of the same user, and sends subscribers every event.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/fd.h"
 
 #include <functional>

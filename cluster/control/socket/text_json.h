@@ -4,7 +4,7 @@
 // The supervisor sends a Text as its template and values, so that the app can still translate it.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 
 #include <nlohmann/json_fwd.hpp>
 

@@ -4,9 +4,9 @@
 // A local cluster as it is kept: its members, where they are, and the settings that a restart brings back.
 #pragma once
 
-#include "cluster/client/credentials.h"
+#include "cluster/common/tls/certificates.h"
+#include "cluster/control/client/credentials.h"
 #include "cluster/control/spec/pace.h"
-#include "cluster/tls/certificates.h"
 
 #include <cstdint>
 #include <optional>

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Creating, listing and deleting clusters.
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/controller.h"
 #include "cluster/control/etcd_program.h"

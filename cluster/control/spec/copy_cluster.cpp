@@ -3,7 +3,7 @@
 
 #include "cluster/control/spec/copy_cluster.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/controller.h"
 #include "cluster/control/spec/paths.h"

@@ -10,7 +10,7 @@
 // replaced instead (node/start/relocate.h).
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/spec/cluster_spec.h"
 
 #include <functional>

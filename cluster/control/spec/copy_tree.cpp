@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/base/file_system.h"
+#include "cluster/common/base/file_system.h"
+#include "cluster/common/os/atomic_write.h"
 #include "cluster/control/fd.h"
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/paths.h"
-#include "cluster/os/atomic_write.h"
 
 #include <algorithm>
 #include <cerrno>

@@ -4,7 +4,7 @@
 // These functions make sure that the environment says where clusters are stored.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 namespace raftarium::control {
 

@@ -3,7 +3,7 @@
 
 #include "cluster/control/spec/pace.h"
 
-#include "cluster/telemetry/parts.h"
+#include "cluster/common/telemetry/parts.h"
 
 #include <string>
 #include <utility>

@@ -4,7 +4,7 @@
 // How fast a cluster runs.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <array>
 #include <cstdint>

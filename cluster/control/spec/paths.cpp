@@ -3,7 +3,7 @@
 
 #include "cluster/control/spec/paths.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/control/fd.h"
 #include "cluster/control/spec/data_home.h"
 

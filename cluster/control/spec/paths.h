@@ -11,7 +11,7 @@
 //       run/           unix sockets (0700): supervisor, n1, n2 ...
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <string>
 

@@ -3,8 +3,8 @@
 
 #include "cluster/control/spec/ports.h"
 
-#include "cluster/base/numbers.h"
-#include "cluster/base/rng.h"
+#include "cluster/common/base/numbers.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/control/fd.h"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 // Ports on 127.0.0.1 for nodes. They are written into the spec and stay with the node: its peer URL is part of its id.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/fd.h"
 
 #include <cstdint>

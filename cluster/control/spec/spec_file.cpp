@@ -3,10 +3,11 @@
 
 #include "cluster/control/spec/spec_file.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/base/json_limits.h"
-#include "cluster/base/member_id.h"
-#include "cluster/base/url.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/json_limits.h"
+#include "cluster/common/base/member_id.h"
+#include "cluster/common/base/url.h"
+#include "cluster/common/os/atomic_write.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/etcd_program.h"
@@ -14,7 +15,6 @@
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/tls_files.h"
 #include "cluster/control/text_blocks.h"
-#include "cluster/os/atomic_write.h"
 
 #include <nlohmann/json.hpp>
 

@@ -4,7 +4,7 @@
 // cluster.json: one cluster as it is kept between runs. Directories are not written into it, so a cluster can be moved.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/spec/cluster_spec.h"
 
 #include <string>

@@ -3,7 +3,7 @@
 
 #include "cluster/control/spec/tls_files.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/etcd_program.h"
 #include "cluster/control/spec/paths.h"

@@ -12,9 +12,9 @@
 // Keys have the mode 0600. All are PEM.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
+#include "cluster/common/tls/certificates.h"
 #include "cluster/control/spec/cluster_spec.h"
-#include "cluster/tls/certificates.h"
 
 #include <string>
 

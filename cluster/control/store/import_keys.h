@@ -5,9 +5,9 @@
 // relative path means its folder, and a pipe can be given; no supervisor is needed.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/etcd_types.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/action/action.h"
+#include "cluster/control/client/etcd_types.h"
 
 #include <string>
 

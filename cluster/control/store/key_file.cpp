@@ -3,7 +3,7 @@
 
 #include "cluster/control/store/key_file.h"
 
-#include "cluster/base/text_encoding.h"
+#include "cluster/common/base/text_encoding.h"
 
 #include <absl/strings/escaping.h>
 #include <nlohmann/json.hpp>

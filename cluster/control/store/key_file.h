@@ -11,7 +11,7 @@
 // Numbers and booleans are values as they are written. A file that can be read in two ways is rejected.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <cstdint>
 #include <istream>

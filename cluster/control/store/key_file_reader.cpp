@@ -2,10 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file has readKeys() and readKeyFile() of key_file.h. It parses the JSON, and KeyShapes decides what that means.
-#include "cluster/base/byte_text.h"
-#include "cluster/base/json_limits.h"
-#include "cluster/base/odd_characters.h"
-#include "cluster/base/text_encoding.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/json_limits.h"
+#include "cluster/common/base/odd_characters.h"
+#include "cluster/common/base/text_encoding.h"
 #include "cluster/control/json_text.h"
 #include "cluster/control/store/key_file.h"
 #include "cluster/control/store/key_shapes.h"

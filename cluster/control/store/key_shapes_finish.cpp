@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file has the decisions of KeyShapes that need the whole file.
-#include "cluster/base/text_encoding.h"
+#include "cluster/common/base/text_encoding.h"
 #include "cluster/control/store/key_shapes.h"
 #include "cluster/control/store/omitted_values.h"
 

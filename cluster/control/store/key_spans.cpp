@@ -3,7 +3,7 @@
 
 #include "cluster/control/store/key_spans.h"
 
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/etcd_client.h"
 
 #include <algorithm>
 

@@ -4,8 +4,8 @@
 // What the words of an action (key_set.h) come to in the API: pieces of the order of all keys.
 #pragma once
 
-#include "cluster/client/key_writer.h"
 #include "cluster/control/action/key_set.h"
+#include "cluster/control/client/key_writer.h"
 
 #include <vector>
 

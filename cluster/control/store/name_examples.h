@@ -4,7 +4,7 @@
 // NameExamples collects the keys or the fields that a note is about, and names the first few.
 #pragma once
 
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/byte_text.h"
 
 #include <algorithm>
 #include <string>

@@ -4,9 +4,9 @@
 // What the supervisor asks of a running node. Values, so that tests can put a recorder in their place.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/admin_client.h"
-#include "cluster/client/etcd_client.h"
+#include "cluster/common/base/result.h"
+#include "cluster/control/client/admin_client.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/control/spec/cluster_spec.h"
 
 #include <cstdint>

@@ -3,7 +3,7 @@
 
 #include "cluster/control/store/reported_state.h"
 
-#include "cluster/client/admin_client.h"
+#include "cluster/control/client/admin_client.h"
 
 #include <chrono>
 #include <condition_variable>

@@ -5,9 +5,9 @@
 // socket.
 #pragma once
 
-#include "cluster/client/etcd_types.h"
-#include "cluster/client/users_client.h"
 #include "cluster/control/capabilities.h"
+#include "cluster/control/client/etcd_types.h"
+#include "cluster/control/client/users_client.h"
 #include "cluster/control/store/reported_state.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "cluster/control/store/servers.h"
 
-#include "cluster/client/users_client.h"
+#include "cluster/control/client/users_client.h"
 
 #include <algorithm>
 

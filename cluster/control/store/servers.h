@@ -4,8 +4,8 @@
 // Which nodes are asked when something is done to keys, to the store or to the members.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/etcd_types.h"
+#include "cluster/common/base/result.h"
+#include "cluster/control/client/etcd_types.h"
 #include "cluster/control/cluster_status.h"
 #include "cluster/control/store/node_access.h"
 

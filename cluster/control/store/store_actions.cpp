@@ -3,9 +3,9 @@
 
 #include "cluster/control/store/store_actions.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/lease_id.h"
-#include "cluster/client/key_writer.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/lease_id.h"
+#include "cluster/control/client/key_writer.h"
 #include "cluster/control/store/servers.h"
 
 namespace raftarium::control {

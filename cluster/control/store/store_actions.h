@@ -5,9 +5,9 @@
 // supervisor, only a snapshot of the cluster's status.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/etcd_client.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/action/action.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/control/cluster_status.h"
 #include "cluster/control/store/node_access.h"
 

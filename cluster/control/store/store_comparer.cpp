@@ -3,8 +3,8 @@
 
 #include "cluster/control/store/store_comparer.h"
 
-#include "cluster/base/api_error.h"
-#include "cluster/client/denial.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/control/client/denial.h"
 
 #include <algorithm>
 #include <functional>

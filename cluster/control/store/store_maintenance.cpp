@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements the lease and maintenance actions of StoreActions.
-#include "cluster/base/api_error.h"
+#include "cluster/common/base/api_error.h"
 #include "cluster/control/store/servers.h"
 #include "cluster/control/store/store_actions.h"
 #include "cluster/control/why_not.h"

@@ -3,8 +3,8 @@
 
 #include "cluster/control/store/store_probe.h"
 
-#include "cluster/client/etcd_client.h"
 #include "cluster/control/capabilities.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/control/store/reported_state.h"
 #include "cluster/control/store/reported_status.h"
 

@@ -5,8 +5,8 @@
 // without a leader and while the cluster clock is paused.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/etcd_types.h"
+#include "cluster/common/base/result.h"
+#include "cluster/control/client/etcd_types.h"
 #include "cluster/control/spec/cluster_spec.h"
 
 #include <cstdint>

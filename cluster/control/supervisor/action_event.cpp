@@ -3,11 +3,11 @@
 
 #include "cluster/control/supervisor/action_event.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/clock.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/telemetry/secret_key.h"
 #include "cluster/control/action/action_words.h"
 #include "cluster/observe/action_names.h"
-#include "cluster/telemetry/secret_key.h"
 
 #include <nlohmann/json.hpp>
 

@@ -4,7 +4,7 @@
 // These functions describe an action as the ActionTaken event that the feed shows and recordings keep.
 #pragma once
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/control/action/action.h"
 #include "cluster/control/spec/cluster_spec.h"
 #include "cluster/observe/event.h"

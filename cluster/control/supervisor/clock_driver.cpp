@@ -3,7 +3,7 @@
 
 #include "cluster/control/supervisor/clock_driver.h"
 
-#include "cluster/clock/alarm.h"
+#include "cluster/common/clock/alarm.h"
 #include "cluster/control/why_not.h"
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 // and run one at a time.
 #pragma once
 
-#include "cluster/clock/clock_owner.h"
+#include "cluster/common/clock/clock_owner.h"
 #include "cluster/control/supervisor/node_table.h"
 
 #include <functional>

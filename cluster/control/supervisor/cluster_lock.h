@@ -5,7 +5,7 @@
 // ends, however it ends. The file says where the holder listens.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/fd.h"
 
 #include <memory>

@@ -3,8 +3,8 @@
 
 #include "cluster/control/supervisor/event_marking.h"
 
+#include "cluster/common/os/process_stat.h"
 #include "cluster/control/capabilities.h"
-#include "cluster/os/process_stat.h"
 
 #include <chrono>
 

@@ -3,7 +3,7 @@
 
 #include "cluster/control/supervisor/fault_table.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/control/action/timer_actions.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/why_not.h"

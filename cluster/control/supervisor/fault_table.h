@@ -4,7 +4,7 @@
 // The faults a person set on the directed links of a cluster, over the link delay of the pace. Pure.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/action/action.h"
 #include "cluster/control/spec/cluster_spec.h"
 #include "cluster/observe/event.h"

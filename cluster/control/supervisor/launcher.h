@@ -6,7 +6,7 @@
 // do.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/fd.h"
 #include "cluster/control/supervisor/process_host.h"
 

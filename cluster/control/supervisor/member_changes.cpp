@@ -3,7 +3,7 @@
 
 #include "cluster/control/supervisor/member_changes.h"
 
-#include "cluster/base/api_error.h"
+#include "cluster/common/base/api_error.h"
 #include "cluster/control/store/servers.h"
 #include "cluster/control/supervisor/stepped_change.h"
 

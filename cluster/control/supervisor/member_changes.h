@@ -6,8 +6,8 @@
 // an unrepeatable time.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/etcd_client.h"
+#include "cluster/common/base/result.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/control/store/node_access.h"
 #include "cluster/control/supervisor/node_table.h"
 

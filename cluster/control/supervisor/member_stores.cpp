@@ -2,11 +2,11 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements the methods of Members that modify the stores of stopped nodes.
+#include "cluster/common/os/rename_all.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/supervisor/members.h"
 #include "cluster/control/supervisor/store_tool.h"
 #include "cluster/control/why_not.h"
-#include "cluster/os/rename_all.h"
 
 #include <filesystem>
 

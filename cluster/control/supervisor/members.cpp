@@ -3,8 +3,9 @@
 
 #include "cluster/control/supervisor/members.h"
 
-#include "cluster/client/receipt.h"
+#include "cluster/common/telemetry/removed_exit.h"
 #include "cluster/control/capabilities.h"
+#include "cluster/control/client/receipt.h"
 #include "cluster/control/given/first_disks.h"
 #include "cluster/control/rewind/run_files.h"
 #include "cluster/control/spec/paths.h"
@@ -13,7 +14,6 @@
 #include "cluster/control/spec/tls_files.h"
 #include "cluster/control/supervisor/stepped_task.h"
 #include "cluster/control/why_not.h"
-#include "cluster/telemetry/removed_exit.h"
 
 #include <algorithm>
 #include <charconv>

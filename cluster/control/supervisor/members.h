@@ -5,7 +5,7 @@
 // Calls block, run one at a time, and are thread-safe. In a rewindable cluster, the first five run as SteppedTasks.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/supervisor/member_changes.h"
 #include "cluster/control/supervisor/node_table.h"
 #include "cluster/control/supervisor/processes.h"

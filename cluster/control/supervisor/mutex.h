@@ -4,7 +4,7 @@
 // A mutex and its lock that Clang's thread-safety analysis understands.
 #pragma once
 
-#include "cluster/base/thread_annotations.h"
+#include "cluster/common/base/thread_annotations.h"
 
 #include <mutex>
 

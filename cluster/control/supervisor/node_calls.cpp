@@ -3,7 +3,7 @@
 
 #include "cluster/control/supervisor/node_calls.h"
 
-#include "cluster/base/api_error.h"
+#include "cluster/common/base/api_error.h"
 #include "cluster/control/action/action_words.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/store/servers.h"

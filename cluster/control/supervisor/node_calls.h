@@ -5,7 +5,7 @@
 // background work, and to list or release held messages.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/action/action.h"
 #include "cluster/control/store/node_access.h"
 #include "cluster/control/supervisor/node_table.h"

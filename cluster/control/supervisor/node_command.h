@@ -4,7 +4,7 @@
 // The program, environment and output of one node.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/spec/cluster_spec.h"
 
 #include <cstdint>

@@ -3,8 +3,8 @@
 
 #include "cluster/control/supervisor/node_table.h"
 
-#include "cluster/base/clock.h"
-#include "cluster/clock/clock_owner.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/clock/clock_owner.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/supervisor/proxied_process.h"

@@ -6,7 +6,7 @@
 // order. It is thread-safe.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/cluster_status.h"
 #include "cluster/control/supervisor/mutex.h"
 #include "cluster/observe/event.h"

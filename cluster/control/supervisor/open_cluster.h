@@ -4,7 +4,7 @@
 // openCluster() with the access to nodes given, for tests.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/controller.h"
 #include "cluster/control/store/node_access.h"
 

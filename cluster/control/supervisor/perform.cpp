@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file dispatches each action to the component that performs it, and publishes the action as an event.
-#include "cluster/base/clock.h"
-#include "cluster/client/receipt.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/control/action/action_needs.h"
+#include "cluster/control/client/receipt.h"
 #include "cluster/control/store/store_actions.h"
 #include "cluster/control/supervisor/action_event.h"
 #include "cluster/control/supervisor/local_cluster.h"

@@ -3,7 +3,7 @@
 
 #include "cluster/control/supervisor/power_off.h"
 
-#include "cluster/client/admin_client.h"
+#include "cluster/control/client/admin_client.h"
 #include "cluster/control/supervisor/wal_cut.h"
 
 #include <future>

@@ -4,7 +4,7 @@
 // ProcessHost is the interface for running node processes. It is implemented by launcher.h and by a fake in the tests.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <functional>
 #include <string>

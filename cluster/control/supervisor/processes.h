@@ -4,7 +4,7 @@
 // Processes starts, stops, pauses and kills node processes. Calls block until they are complete, and are thread-safe.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/supervisor/node_table.h"
 #include "cluster/control/supervisor/process_host.h"
 

@@ -6,7 +6,7 @@
 // be isolated without anyone noticing. All calls are thread-safe.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/supervisor/mutex.h"
 #include "cluster/control/supervisor/process_host.h"
 

@@ -3,13 +3,13 @@
 
 #include "cluster/control/supervisor/settings.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/telemetry/hanging_disk.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/etcd_program.h"
 #include "cluster/control/spec/paths.h"
 #include "cluster/control/supervisor/proxied_process.h"
-#include "cluster/telemetry/hanging_disk.h"
 
 #include <algorithm>
 

@@ -7,7 +7,7 @@
 // Calls are thread-safe, and return once the running nodes have applied the change.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/action/action.h"
 #include "cluster/control/store/node_access.h"
 #include "cluster/control/supervisor/fault_table.h"

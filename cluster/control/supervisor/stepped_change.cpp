@@ -3,8 +3,8 @@
 
 #include "cluster/control/supervisor/stepped_change.h"
 
-#include "cluster/base/api_error.h"
-#include "cluster/base/rng.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/base/rng.h"
 
 #include <algorithm>
 

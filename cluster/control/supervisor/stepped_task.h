@@ -5,8 +5,8 @@
 // while the caller of resume() waits for it. So the work continues at the same cluster times in every run.
 #pragma once
 
-#include "cluster/base/clock.h"
-#include "cluster/base/result.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/base/result.h"
 
 #include <condition_variable>
 #include <functional>

@@ -5,7 +5,7 @@
 // raftariumctl (see findCtlProgram()). Calls block, and errors include its output.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/spec/cluster_spec.h"
 
 #include <string>

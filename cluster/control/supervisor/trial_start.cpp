@@ -3,7 +3,7 @@
 
 #include "cluster/control/supervisor/trial_start.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/control/controller.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/spec/copy_cluster.h"

@@ -6,7 +6,7 @@
 // (--peer-addresses).
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <atomic>
 #include <functional>

@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/observe/storage/disk_model.h"
 
 #include <string>

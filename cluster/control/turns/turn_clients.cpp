@@ -3,7 +3,7 @@
 
 #include "cluster/control/turns/turn_clients.h"
 
-#include "cluster/client/receipt.h"
+#include "cluster/control/client/receipt.h"
 #include "cluster/control/supervisor/local_cluster.h"
 #include "cluster/control/why_not.h"
 

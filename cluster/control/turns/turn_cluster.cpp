@@ -3,10 +3,10 @@
 
 #include "cluster/control/turns/turn_cluster.h"
 
+#include "cluster/common/telemetry/parts.h"
 #include "cluster/control/action/timer_actions.h"
 #include "cluster/control/start_cluster.h"
 #include "cluster/control/supervisor/local_cluster.h"
-#include "cluster/telemetry/parts.h"
 
 #include <algorithm>
 #include <cerrno>

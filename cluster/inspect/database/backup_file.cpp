@@ -3,8 +3,8 @@
 
 #include "cluster/inspect/database/backup_file.h"
 
-#include "cluster/archive/zip_reader.h"
-#include "cluster/base/text.h"
+#include "cluster/common/archive/zip_reader.h"
+#include "cluster/common/base/text.h"
 
 #include <absl/strings/str_replace.h>
 

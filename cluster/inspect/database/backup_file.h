@@ -5,7 +5,7 @@
 // file is unpacked into a private temporary file, which lives as long as this object.
 #pragma once
 
-#include "cluster/archive/file_use.h"
+#include "cluster/common/archive/file_use.h"
 #include "cluster/inspect/database/temporary_file.h"
 
 #include <cstdint>

@@ -5,8 +5,8 @@
 
 #include "cluster/inspect/database/database_file.h"
 #include "cluster/inspect/database/member_files.h"
-#include "cluster/storage/backend/live_rows.h"
-#include "cluster/storage/files/posix_file_system.h"
+#include "cluster/server/storage/backend/live_rows.h"
+#include "cluster/server/storage/files/posix_file_system.h"
 
 #include <utility>
 

@@ -5,7 +5,7 @@
 // member, or a snapshot file). Read-only.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <cstdint>
 #include <functional>

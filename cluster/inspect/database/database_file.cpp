@@ -3,13 +3,13 @@
 
 #include "cluster/inspect/database/database_file.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/database/backup_file.h"
-#include "cluster/mvcc/index/row_key.h"
-#include "cluster/mvcc/txn/operations.h"
-#include "cluster/storage/backend/lmdb_view.h"
-#include "cluster/storage/bbolt/bbolt_view.h"
-#include "cluster/storage/files/posix_file_system.h"
+#include "cluster/server/mvcc/index/row_key.h"
+#include "cluster/server/mvcc/txn/operations.h"
+#include "cluster/server/storage/backend/lmdb_view.h"
+#include "cluster/server/storage/bbolt/bbolt_view.h"
+#include "cluster/server/storage/files/posix_file_system.h"
 
 #include <algorithm>
 

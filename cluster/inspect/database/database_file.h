@@ -5,12 +5,12 @@
 // long as the object, but only a bounded part of the file stays in memory.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/inspect/database/temporary_file.h"
 #include "cluster/inspect/load_progress.h"
 #include "cluster/inspect/offline_values.h"
-#include "cluster/mvcc/backend/backend.h"
-#include "cluster/mvcc/index/row_key.h"
+#include "cluster/server/mvcc/backend/backend.h"
+#include "cluster/server/mvcc/index/row_key.h"
 
 #include <memory>
 #include <set>

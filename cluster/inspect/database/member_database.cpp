@@ -3,12 +3,12 @@
 
 #include "cluster/inspect/database/member_database.h"
 
-#include "cluster/archive/file_use.h"
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/snapshot/snapshot_checksum.h"
-#include "cluster/storage/snapshot/snapshot_files.h"
+#include "cluster/common/archive/file_use.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/storage/snapshot/snapshot_checksum.h"
+#include "cluster/server/storage/snapshot/snapshot_files.h"
 
 #include <algorithm>
 #include <charconv>

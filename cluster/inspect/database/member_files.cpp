@@ -3,8 +3,8 @@
 
 #include "cluster/inspect/database/member_files.h"
 
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/wal/wal_reader.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/storage/wal/wal_reader.h"
 
 #include <algorithm>
 #include <fcntl.h>

@@ -4,8 +4,8 @@
 // These functions find the files of a member's data directory, Raftarium's or etcd's.
 #pragma once
 
-#include "cluster/archive/file_use.h"
-#include "cluster/base/result.h"
+#include "cluster/common/archive/file_use.h"
+#include "cluster/common/base/result.h"
 
 #include <string>
 #include <vector>

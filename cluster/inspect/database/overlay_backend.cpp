@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/database/overlay_backend.h"
 
-#include "cluster/mvcc/index/row_key.h"
+#include "cluster/server/mvcc/index/row_key.h"
 
 #include <algorithm>
 

@@ -7,7 +7,7 @@
 
 #include "cluster/inspect/database/database_file.h"
 #include "cluster/inspect/database/row_arena.h"
-#include "cluster/mvcc/backend/backend.h"
+#include "cluster/server/mvcc/backend/backend.h"
 
 #include <array>
 #include <deque>

@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/database/page_salvage.h"
 
-#include "cluster/mvcc/txn/operations.h"
+#include "cluster/server/mvcc/txn/operations.h"
 
 #include <absl/strings/str_join.h>
 

@@ -5,7 +5,7 @@
 // memory. The rest is in a mapped temporary file, so memory use does not grow with the values in the WAL.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/inspect/database/temporary_file.h"
 
 #include <cstddef>

@@ -3,8 +3,8 @@
 
 #include "cluster/inspect/database/row_comparison.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/mvcc/index/key_index.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/server/mvcc/index/key_index.h"
 
 #include <unordered_map>
 

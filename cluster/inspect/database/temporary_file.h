@@ -4,7 +4,7 @@
 // A TemporaryFile is a private file without a name in $TMPDIR or /var/tmp. It disappears even if the process crashes.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <memory>
 #include <string>

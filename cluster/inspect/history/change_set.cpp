@@ -3,8 +3,8 @@
 
 #include "cluster/inspect/history/change_set.h"
 
-#include "cluster/base/check.h"
-#include "cluster/base/lease_id.h"
+#include "cluster/common/base/check.h"
+#include "cluster/common/base/lease_id.h"
 #include "cluster/inspect/history/uncertain_writes.h"
 #include "cluster/inspect/values/change_summary.h"
 #include "cluster/inspect/values/decoded_value.h"

@@ -4,7 +4,7 @@
 #include "cluster/inspect/history/comparison_result.h"
 
 #include "cluster/inspect/wal/wal_request.h"
-#include "cluster/mvcc/txn/comparison.h"
+#include "cluster/server/mvcc/txn/comparison.h"
 
 namespace raftarium::inspect {
 namespace comparison_result {

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "cluster/inspect/history/store_history.h"
-#include "cluster/mvcc/txn/operations.h"
+#include "cluster/server/mvcc/txn/operations.h"
 
 namespace raftarium::inspect {
 

@@ -3,8 +3,8 @@
 
 #include "cluster/inspect/history/doubt_text.h"
 
-#include "cluster/base/binary_size.h"
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/binary_size.h"
+#include "cluster/common/base/byte_text.h"
 #include "cluster/inspect/history/usage_report.h"
 #include "cluster/inspect/values/secrets.h"
 

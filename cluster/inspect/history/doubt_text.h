@@ -4,7 +4,7 @@
 // These functions describe the other states that a doubtful key may have had, and where they get lost.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/inspect/offline_values.h"
 
 namespace raftarium::inspect {

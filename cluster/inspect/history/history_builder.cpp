@@ -3,8 +3,8 @@
 
 #include "cluster/inspect/history/history_builder.h"
 
-#include "cluster/auth/users.h"
 #include "cluster/inspect/database/row_arena.h"
+#include "cluster/server/auth/users.h"
 
 #include <algorithm>
 

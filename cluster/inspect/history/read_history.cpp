@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/history/read_history.h"
 
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/byte_text.h"
 #include "cluster/inspect/database/row_comparison.h"
 #include "cluster/inspect/history/other_usage.h"
 #include "cluster/inspect/history/uncertain_writes.h"

@@ -5,7 +5,7 @@
 // in the WAL or in a backup. It never changes, so any thread can read it. read_history.h creates one from files.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/inspect/history/history_values.h"
 
 #include <deque>

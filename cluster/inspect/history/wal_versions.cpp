@@ -5,7 +5,7 @@
 
 #include "cluster/inspect/outcomes/replayed_store.h"
 #include "cluster/inspect/outcomes/store_evidence.h"
-#include "cluster/mvcc/index/key_index.h"
+#include "cluster/server/mvcc/index/key_index.h"
 
 #include <algorithm>
 #include <map>

@@ -3,10 +3,10 @@
 
 #include "cluster/inspect/listing/database_dump.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
-#include "cluster/base/json_limits.h"
-#include "cluster/base/lease_id.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/json_limits.h"
+#include "cluster/common/base/lease_id.h"
 #include "cluster/inspect/database/database.h"
 #include "cluster/inspect/values/secrets.h"
 #include "proto/etcd/kv.pb.h"

@@ -5,7 +5,7 @@
 // that the memory taken does not grow with the database.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <functional>
 #include <string>

@@ -3,11 +3,11 @@
 
 #include "cluster/inspect/listing/request_dump.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/listing/secret_fields.h"
 #include "cluster/inspect/values/secrets.h"
-#include "cluster/wire/request_text.h"
-#include "cluster/wire/requests.h"
+#include "cluster/server/wire/request_text.h"
+#include "cluster/server/wire/requests.h"
 #include "proto/etcd/etcdserver.pb.h"
 #include "proto/etcd/raft.pb.h"
 #include "proto/etcd/raft_internal.pb.h"

@@ -5,7 +5,7 @@
 // code, unless they are wrapped by styled(). Text::english() ignores the styles.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 
 #include <array>
 #include <cstddef>

@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/listing/wal_annotations.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 
 namespace raftarium::inspect {
 

@@ -3,8 +3,8 @@
 
 #include "cluster/inspect/listing/wal_bits.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/listing/styled_text.h"
 
 #include <bitset>

@@ -4,7 +4,7 @@
 // explainBits() splits one byte of a WAL record into groups of bits and says what each group means.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/inspect/listing/wal_tree.h"
 
 #include <cstdint>

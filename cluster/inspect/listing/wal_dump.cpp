@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/listing/wal_dump.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/database/member_files.h"
 #include "cluster/inspect/listing/wal_filter.h"
 #include "cluster/inspect/listing/wal_lines.h"
@@ -12,8 +12,8 @@
 #include "cluster/inspect/wal/wal_files.h"
 #include "cluster/inspect/wal/wal_marks.h"
 #include "cluster/inspect/wal/wal_overwrites.h"
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/snapshot/snapshot_files.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/storage/snapshot/snapshot_files.h"
 
 #include <algorithm>
 #include <array>

@@ -5,7 +5,7 @@
 // memory, except with `summary`, because results require replaying the log in memory.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <cstdint>
 #include <functional>

@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/listing/wal_effect_text.h"
 
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/byte_text.h"
 
 namespace raftarium::inspect {
 

@@ -3,11 +3,11 @@
 
 #include "cluster/inspect/listing/wal_entry_text.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/lease_id.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/lease_id.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/inspect/listing/styled_text.h"
 #include "cluster/inspect/listing/wal_field_text.h"
-#include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
 

@@ -4,9 +4,9 @@
 // walEntryText() writes the summary of a log entry for wal_summary.h.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
+#include "cluster/common/telemetry/operation.h"
 #include "cluster/inspect/wal/wal_request.h"
-#include "cluster/telemetry/operation.h"
 
 namespace raftarium::inspect {
 

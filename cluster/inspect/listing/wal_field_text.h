@@ -4,7 +4,7 @@
 // These functions write member IDs and stored values for WAL summaries and field trees.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/inspect/wal/wal_request.h"
 
 #include <cstdint>

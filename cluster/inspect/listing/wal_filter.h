@@ -6,7 +6,7 @@
 // wal_filter.cpp applies it.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/inspect/listing/wal_node.h"
 #include "cluster/inspect/listing/wal_summary.h"
 #include "cluster/inspect/wal/wal_marks.h"

@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file holds the part of WalFilter that reads and writes the text of a filter.
-#include "cluster/base/byte_text.h"
-#include "cluster/base/lease_id.h"
-#include "cluster/base/numbers.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/lease_id.h"
+#include "cluster/common/base/numbers.h"
 #include "cluster/inspect/history/usage_report.h"
 #include "cluster/inspect/listing/secret_fields.h"
 #include "cluster/inspect/listing/wal_filter.h"

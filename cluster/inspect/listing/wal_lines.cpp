@@ -3,11 +3,11 @@
 
 #include "cluster/inspect/listing/wal_lines.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/listing/request_dump.h"
-#include "cluster/storage/wal/wal_format.h"
-#include "cluster/wire/request_text.h"
+#include "cluster/server/storage/wal/wal_format.h"
+#include "cluster/server/wire/request_text.h"
 
 #include <algorithm>
 

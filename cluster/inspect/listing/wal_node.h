@@ -4,7 +4,7 @@
 // These plain values describe a WAL record as a tree of fields (see wal_tree.h).
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/inspect/wal/wal_values.h"
 
 #include <cstdint>

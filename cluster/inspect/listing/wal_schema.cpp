@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/listing/wal_schema.h"
 
-#include "cluster/base/lease_id.h"
+#include "cluster/common/base/lease_id.h"
 #include "proto/etcd/etcdserver.pb.h"
 #include "proto/etcd/raft.pb.h"
 #include "proto/etcd/raft_internal.pb.h"

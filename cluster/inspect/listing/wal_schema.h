@@ -4,7 +4,7 @@
 // These functions find the protobuf types of the messages in a WAL record, which the format leaves implicit.
 #pragma once
 
-#include "cluster/base/protobuf_fields.h"
+#include "cluster/common/base/protobuf_fields.h"
 #include "cluster/inspect/wal/wal_values.h"
 
 #include <google/protobuf/descriptor.h>

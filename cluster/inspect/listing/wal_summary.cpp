@@ -3,13 +3,13 @@
 
 #include "cluster/inspect/listing/wal_summary.h"
 
-#include "cluster/auth/users.h"
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/listing/styled_text.h"
 #include "cluster/inspect/listing/wal_entry_text.h"
-#include "cluster/storage/wal/wal_format.h"
-#include "cluster/wire/request_operation.h"
+#include "cluster/server/auth/users.h"
+#include "cluster/server/storage/wal/wal_format.h"
+#include "cluster/server/wire/request_operation.h"
 
 namespace raftarium::inspect {
 

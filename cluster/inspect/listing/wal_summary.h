@@ -5,7 +5,7 @@
 // token or the content of a Kubernetes object. The text has styles (see styled_text.h).
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/inspect/listing/wal_field_text.h"
 #include "cluster/inspect/offline_values.h"
 #include "cluster/inspect/wal/record_fate.h"

@@ -3,9 +3,9 @@
 
 #include "cluster/inspect/listing/wal_tree.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
-#include "cluster/base/protobuf_fields.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/protobuf_fields.h"
 #include "cluster/inspect/listing/secret_fields.h"
 #include "cluster/inspect/listing/styled_text.h"
 #include "cluster/inspect/listing/wal_schema.h"

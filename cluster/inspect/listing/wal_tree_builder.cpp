@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/listing/wal_tree_builder.h"
 
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/byte_text.h"
 #include "cluster/inspect/listing/styled_text.h"
 
 #include <algorithm>

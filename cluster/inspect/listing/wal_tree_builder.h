@@ -5,7 +5,7 @@
 // out which node owns each byte.
 #pragma once
 
-#include "cluster/base/protobuf_fields.h"
+#include "cluster/common/base/protobuf_fields.h"
 #include "cluster/inspect/listing/wal_node.h"
 #include "cluster/inspect/values/decoded_value.h"
 #include "cluster/inspect/wal/wal_request.h"

@@ -3,8 +3,8 @@
 
 #include "cluster/inspect/outcomes/backup_fit.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/database/member_database.h"
 #include "cluster/inspect/database/row_comparison.h"
 

@@ -3,9 +3,9 @@
 
 #include "cluster/inspect/outcomes/etcd_quirks.h"
 
-#include "cluster/auth/request_access.h"
-#include "cluster/mvcc/txn/request_check.h"
-#include "cluster/mvcc/txn/txn_walk.h"
+#include "cluster/server/auth/request_access.h"
+#include "cluster/server/mvcc/txn/request_check.h"
+#include "cluster/server/mvcc/txn/txn_walk.h"
 
 #include <algorithm>
 

@@ -4,11 +4,11 @@
 // A quirk is a way in which etcd applies a committed request that the strictest rules would reject. Which quirks a
 // member had depends on its patch release and its history, and its files record neither. Each quirk only lets more
 // requests through, so a request has a certain outcome if it is the same with all quirks and with none.
-// ../RECOVERY.md lists the releases. Only the replay uses this code; our node's checks are in cluster/auth.
+// ../RECOVERY.md lists the releases. Only the replay uses this code; our node's checks are in cluster/server/auth.
 #pragma once
 
-#include "cluster/auth/user_store.h"
-#include "cluster/mvcc/store.h"
+#include "cluster/server/auth/user_store.h"
+#include "cluster/server/mvcc/store.h"
 
 namespace raftarium::inspect {
 

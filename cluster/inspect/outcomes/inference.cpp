@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/outcomes/inference.h"
 
-#include "cluster/base/audit.h"
+#include "cluster/common/base/audit.h"
 #include "cluster/inspect/outcomes/write_log_audit.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/outcomes/key_doubts.h"
 
-#include "cluster/mvcc/index/key_index.h"
+#include "cluster/server/mvcc/index/key_index.h"
 
 #include <algorithm>
 

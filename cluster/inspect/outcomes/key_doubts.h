@@ -5,7 +5,7 @@
 #pragma once
 
 #include "cluster/inspect/offline_values.h"
-#include "cluster/mvcc/store.h"
+#include "cluster/server/mvcc/store.h"
 
 #include <functional>
 #include <map>

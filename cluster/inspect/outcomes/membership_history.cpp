@@ -3,15 +3,15 @@
 
 #include "cluster/inspect/outcomes/membership_history.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/base/numbers.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/numbers.h"
 #include "cluster/inspect/database/database_file.h"
-#include "cluster/raft/conf/conf_change_codec.h"
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/snapshot/snapshot_files.h"
-#include "cluster/wire/members/change_check.h"
-#include "cluster/wire/members/snapshot_membership.h"
-#include "cluster/wire/requests.h"
+#include "cluster/server/raft/conf/conf_change_codec.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/storage/snapshot/snapshot_files.h"
+#include "cluster/server/wire/members/change_check.h"
+#include "cluster/server/wire/members/snapshot_membership.h"
+#include "cluster/server/wire/requests.h"
 
 #include <algorithm>
 #include <limits>

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "cluster/inspect/wal/member_log.h"
-#include "cluster/wire/members/member.h"
+#include "cluster/server/wire/members/member.h"
 
 #include <cstdint>
 #include <map>

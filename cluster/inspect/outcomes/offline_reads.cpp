@@ -2,13 +2,13 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements the methods of OfflineStore that read the loaded state.
-#include "cluster/base/api_error.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/os/atomic_write.h"
 #include "cluster/inspect/outcomes/offline_store_state.h"
 #include "cluster/inspect/outcomes/rewound_view.h"
-#include "cluster/mvcc/index/row_key.h"
-#include "cluster/os/atomic_write.h"
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/snapshot/snapshot_database.h"
+#include "cluster/server/mvcc/index/row_key.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/storage/snapshot/snapshot_database.h"
 
 #include <algorithm>
 #include <filesystem>

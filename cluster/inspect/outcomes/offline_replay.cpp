@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements the methods of OfflineStore that replay the WAL.
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/database/member_database.h"
 #include "cluster/inspect/outcomes/backup_fit.h"
 #include "cluster/inspect/outcomes/offline_store_state.h"

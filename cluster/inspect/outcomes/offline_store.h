@@ -9,7 +9,7 @@
 // All methods are thread-safe, so one thread can read while another replays.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/inspect/load_progress.h"
 #include "cluster/inspect/offline_values.h"
 

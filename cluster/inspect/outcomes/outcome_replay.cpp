@@ -7,7 +7,7 @@
 #include "cluster/inspect/outcomes/member_change_judge.h"
 #include "cluster/inspect/outcomes/store_evidence.h"
 #include "cluster/inspect/wal/wal_walk.h"
-#include "cluster/storage/files/posix_file_system.h"
+#include "cluster/server/storage/files/posix_file_system.h"
 
 #include <algorithm>
 #include <filesystem>

@@ -5,7 +5,7 @@
 // thread can read while another replays the log.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/inspect/offline_values.h"
 #include "cluster/inspect/wal/wal_search.h"
 

@@ -5,8 +5,8 @@
 
 #include "cluster/inspect/outcomes/etcd_quirks.h"
 #include "cluster/inspect/outcomes/key_doubts.h"
-#include "cluster/mvcc/index/key_index.h"
-#include "cluster/mvcc/txn/txn_walk.h"
+#include "cluster/server/mvcc/index/key_index.h"
+#include "cluster/server/mvcc/txn/txn_walk.h"
 
 #include <algorithm>
 

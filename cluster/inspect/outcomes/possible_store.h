@@ -9,7 +9,7 @@
 
 #include "cluster/inspect/offline_values.h"
 #include "cluster/inspect/outcomes/write_log.h"
-#include "cluster/mvcc/store.h"
+#include "cluster/server/mvcc/store.h"
 
 #include <map>
 #include <set>

@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/outcomes/rejection_tracker.h"
 
-#include "cluster/auth/request_access.h"
+#include "cluster/server/auth/request_access.h"
 
 #include <algorithm>
 

@@ -12,7 +12,7 @@
 
 #include "cluster/inspect/outcomes/replayed_store.h"
 #include "cluster/inspect/outcomes/write_log.h"
-#include "cluster/wire/requests.h"
+#include "cluster/server/wire/requests.h"
 
 #include <map>
 #include <set>

@@ -3,9 +3,9 @@
 
 #include "cluster/inspect/outcomes/replayed_store.h"
 
-#include "cluster/base/api_error.h"
+#include "cluster/common/base/api_error.h"
 #include "cluster/inspect/database/member_database.h"
-#include "cluster/mvcc/side_work.h"
+#include "cluster/server/mvcc/side_work.h"
 
 #include <algorithm>
 #include <future>

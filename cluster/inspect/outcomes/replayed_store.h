@@ -11,10 +11,10 @@
 #include "cluster/inspect/outcomes/etcd_quirks.h"
 #include "cluster/inspect/outcomes/possible_store.h"
 #include "cluster/inspect/outcomes/replayed_users.h"
-#include "cluster/mvcc/alarms.h"
-#include "cluster/mvcc/store.h"
-#include "cluster/raft/types.h"
-#include "cluster/wire/requests.h"
+#include "cluster/server/mvcc/alarms.h"
+#include "cluster/server/mvcc/store.h"
+#include "cluster/server/raft/types.h"
+#include "cluster/server/wire/requests.h"
 
 #include <deque>
 #include <optional>

@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/outcomes/replayed_users.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 
 #include <algorithm>
 

@@ -6,9 +6,9 @@
 // and 3.5.8. Each raises the auth revision, so the next request that names a user shows whether etcd accepted them.
 #pragma once
 
-#include "cluster/auth/user_store.h"
-#include "cluster/raft/types.h"
-#include "cluster/wire/requests.h"
+#include "cluster/server/auth/user_store.h"
+#include "cluster/server/raft/types.h"
+#include "cluster/server/wire/requests.h"
 
 namespace raftarium::inspect {
 

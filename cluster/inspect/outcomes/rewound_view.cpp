@@ -3,8 +3,8 @@
 
 #include "cluster/inspect/outcomes/rewound_view.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/base/protobuf_fields.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/protobuf_fields.h"
 
 namespace raftarium::inspect {
 

@@ -3,8 +3,8 @@
 
 #include "cluster/inspect/outcomes/store_evidence.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/mvcc/index/key_index.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/server/mvcc/index/key_index.h"
 
 #include <algorithm>
 

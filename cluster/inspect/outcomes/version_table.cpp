@@ -4,7 +4,7 @@
 #include "cluster/inspect/outcomes/version_table.h"
 
 #include "cluster/inspect/database/row_arena.h"
-#include "cluster/mvcc/index/string_table.h"
+#include "cluster/server/mvcc/index/string_table.h"
 
 #include <absl/container/flat_hash_map.h>
 #include <absl/container/flat_hash_set.h>

@@ -4,7 +4,7 @@
 // VersionTable collects versions of keys from any source, and gives their keys, leases and users small numbers.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/inspect/outcomes/history_version.h"
 
 #include <deque>

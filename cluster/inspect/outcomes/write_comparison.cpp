@@ -3,10 +3,10 @@
 
 // This file implements compareWithWrites(). The database is under suspicion here, so the model gets neither its rows
 // nor any assumption.
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/outcomes/backup_fit.h"
 #include "cluster/inspect/outcomes/log_model.h"
-#include "cluster/mvcc/index/key_index.h"
+#include "cluster/server/mvcc/index/key_index.h"
 
 #include <algorithm>
 

@@ -4,9 +4,9 @@
 // WriteLog is a compact form of the log entries that can change keys, with what is known about their outcomes.
 #pragma once
 
-#include "cluster/base/api_error.h"
+#include "cluster/common/base/api_error.h"
 #include "cluster/inspect/outcomes/history_version.h"
-#include "cluster/mvcc/txn/operations.h"
+#include "cluster/server/mvcc/txn/operations.h"
 
 #include <deque>
 #include <map>

@@ -5,7 +5,7 @@
 // that contradict each other end the inference before it is audited.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/inspect/outcomes/write_log.h"
 
 #include <deque>

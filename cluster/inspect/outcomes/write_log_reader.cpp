@@ -3,8 +3,8 @@
 
 #include "cluster/inspect/outcomes/write_log_reader.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/mvcc/txn/txn_walk.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/server/mvcc/txn/txn_walk.h"
 
 #include <algorithm>
 

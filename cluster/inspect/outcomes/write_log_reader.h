@@ -6,7 +6,7 @@
 
 #include "cluster/inspect/outcomes/rejection_tracker.h"
 #include "cluster/inspect/outcomes/version_table.h"
-#include "cluster/wire/requests.h"
+#include "cluster/server/wire/requests.h"
 
 #include <set>
 #include <unordered_map>

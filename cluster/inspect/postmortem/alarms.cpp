@@ -4,7 +4,7 @@
 // This file finds the alarms that are active in a stopped cluster, and the databases that exceed the default quota.
 #include "cluster/inspect/postmortem/examination.h"
 #include "cluster/inspect/postmortem/phrases.h"
-#include "cluster/mvcc/store_types.h"
+#include "cluster/server/mvcc/store_types.h"
 
 namespace raftarium::inspect {
 namespace {

@@ -3,11 +3,11 @@
 
 #include "cluster/inspect/postmortem/evidence.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/database/member_database.h"
 #include "cluster/inspect/outcomes/replayed_store.h"
 #include "cluster/inspect/values/kubernetes_object.h"
-#include "cluster/wire/members/membership_json.h"
+#include "cluster/server/wire/members/membership_json.h"
 
 namespace raftarium::inspect {
 namespace {

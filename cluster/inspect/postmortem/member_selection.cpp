@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file decides which directories belong to the examined cluster, names their members, and ranks them.
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/database/member_database.h"
 #include "cluster/inspect/postmortem/examination.h"
 #include "cluster/inspect/postmortem/phrases.h"

@@ -4,8 +4,8 @@
 // These functions build the phrases that several sentences of a post-mortem report share.
 #pragma once
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/text.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/inspect/database/row_comparison.h"
 #include "cluster/inspect/postmortem/report.h"
 

@@ -3,9 +3,9 @@
 
 #include "cluster/inspect/postmortem/postmortem.h"
 
-#include "cluster/archive/file_use.h"
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
+#include "cluster/common/archive/file_use.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/postmortem/examination.h"
 
 #include <algorithm>

@@ -5,7 +5,7 @@
 // the directories or open a network connection.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/inspect/load_progress.h"
 #include "cluster/inspect/postmortem/report.h"
 

@@ -3,11 +3,11 @@
 
 // This file writes the shell commands for each recovery option. Every word is quoted, because names and
 // URLs come from the examined files. The commands write only to paths that do not exist yet.
-#include "cluster/base/shell_word.h"
-#include "cluster/base/url.h"
+#include "cluster/common/base/shell_word.h"
+#include "cluster/common/base/url.h"
 #include "cluster/inspect/database/member_database.h"
 #include "cluster/inspect/postmortem/examination.h"
-#include "cluster/mvcc/store_types.h"
+#include "cluster/server/mvcc/store_types.h"
 
 #include <algorithm>
 #include <arpa/inet.h>

@@ -5,9 +5,9 @@
 // A field of type MemberPosition is an index into PostMortemReport::members.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
+#include "cluster/common/telemetry/operation.h"
 #include "cluster/inspect/offline_values.h"
-#include "cluster/telemetry/operation.h"
 
 #include <array>
 #include <cstddef>

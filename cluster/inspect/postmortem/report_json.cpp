@@ -2,10 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file formats a post-mortem report as JSON. IDs are hex strings, and a value that is unknown is null.
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/inspect/postmortem/report_format.h"
-#include "cluster/telemetry/operation_text.h"
 
 #include <nlohmann/json.hpp>
 

@@ -2,10 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file formats a post-mortem report as plain text.
-#include "cluster/base/shell_word.h"
+#include "cluster/common/base/shell_word.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/inspect/postmortem/phrases.h"
 #include "cluster/inspect/postmortem/report_format.h"
-#include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
 #include <span>

@@ -3,11 +3,11 @@
 
 #include "cluster/inspect/postmortem/startup.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/database/member_database.h"
-#include "cluster/storage/bbolt/bbolt_reader.h"
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/snapshot/snapshot_files.h"
+#include "cluster/server/storage/bbolt/bbolt_reader.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/storage/snapshot/snapshot_files.h"
 
 #include <filesystem>
 

@@ -4,8 +4,8 @@
 // This file finds the writes that no database contains, and decides whether each could have been acknowledged.
 #include "cluster/inspect/outcomes/outcome_replay.h"
 #include "cluster/inspect/postmortem/examination.h"
-#include "cluster/wire/request_operation.h"
-#include "cluster/wire/requests.h"
+#include "cluster/server/wire/request_operation.h"
+#include "cluster/server/wire/requests.h"
 
 #include <algorithm>
 #include <deque>

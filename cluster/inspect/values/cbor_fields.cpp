@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/values/cbor_fields.h"
 
-#include "cluster/base/json_limits.h"
+#include "cluster/common/base/json_limits.h"
 #include "cluster/inspect/values/kubernetes_scalars.h"
 
 #include <nlohmann/json.hpp>

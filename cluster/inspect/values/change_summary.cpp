@@ -3,8 +3,8 @@
 
 #include "cluster/inspect/values/change_summary.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/text_encoding.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/text_encoding.h"
 #include "cluster/inspect/values/compare_lines.h"
 #include "cluster/inspect/values/field_changes.h"
 #include "cluster/inspect/values/numbered_fields.h"

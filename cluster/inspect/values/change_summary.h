@@ -4,7 +4,7 @@
 // These functions describe how a value changed. Secret values appear only on request.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 
 namespace raftarium::inspect {
 

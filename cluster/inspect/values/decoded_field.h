@@ -4,7 +4,7 @@
 // These plain values describe a stored value as a tree of fields (see decoded_value.h).
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 
 #include <cstddef>
 #include <cstdint>

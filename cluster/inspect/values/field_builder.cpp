@@ -3,8 +3,8 @@
 
 #include "cluster/inspect/values/field_builder.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/text_encoding.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/text_encoding.h"
 
 #include <algorithm>
 #include <map>

@@ -4,7 +4,7 @@
 // This file has what the decoders share: their limits, their state, and functions that create fields.
 #pragma once
 
-#include "cluster/base/protobuf_fields.h"
+#include "cluster/common/base/protobuf_fields.h"
 #include "cluster/inspect/values/decoded_field.h"
 
 namespace raftarium::inspect::values {

@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/values/json_fields.h"
 
-#include "cluster/base/json_limits.h"
+#include "cluster/common/base/json_limits.h"
 
 #include <nlohmann/json.hpp>
 

@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/values/kubernetes_manifest.h"
 
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/byte_text.h"
 #include "cluster/inspect/values/kubernetes_object.h"
 #include "cluster/inspect/values/value_format.h"
 

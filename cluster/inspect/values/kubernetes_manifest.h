@@ -5,7 +5,7 @@
 // assigns, and with each object after those that it may depend on.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <functional>
 #include <map>

@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/values/kubernetes_object.h"
 
-#include "cluster/base/numbers.h"
+#include "cluster/common/base/numbers.h"
 #include "cluster/inspect/values/decoded_value.h"
 
 #include <absl/time/time.h>

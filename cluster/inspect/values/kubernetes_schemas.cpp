@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/values/kubernetes_schemas.h"
 
-#include "cluster/base/protobuf_fields.h"
+#include "cluster/common/base/protobuf_fields.h"
 
 #include <google/protobuf/descriptor.h>
 #include <google/protobuf/descriptor_database.h>

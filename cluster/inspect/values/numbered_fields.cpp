@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/values/numbered_fields.h"
 
-#include "cluster/base/text_encoding.h"
+#include "cluster/common/base/text_encoding.h"
 
 #include <algorithm>
 #include <map>

@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/values/scalar_quoting.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 
 #include <algorithm>
 #include <array>

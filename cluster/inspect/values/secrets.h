@@ -4,8 +4,8 @@
 // isSecretValue() decides for every listing which stored values are masked. It never guesses from other values.
 #pragma once
 
+#include "cluster/common/telemetry/secret_key.h"
 #include "cluster/inspect/values/decoded_value.h"
-#include "cluster/telemetry/secret_key.h"
 
 namespace raftarium::inspect {
 

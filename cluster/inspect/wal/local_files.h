@@ -4,7 +4,7 @@
 // The files of this machine, for the app, which may not use the storage layer.
 #pragma once
 
-#include "cluster/base/file_system.h"
+#include "cluster/common/base/file_system.h"
 
 namespace raftarium::inspect {
 

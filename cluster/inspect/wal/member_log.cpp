@@ -3,11 +3,11 @@
 
 #include "cluster/inspect/wal/member_log.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/wal/wal_files.h"
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/wal/wal_hole.h"
-#include "cluster/wire/requests.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/storage/wal/wal_hole.h"
+#include "cluster/server/wire/requests.h"
 
 #include <algorithm>
 #include <limits>

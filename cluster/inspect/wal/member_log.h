@@ -5,13 +5,13 @@
 // it takes no locks, repairs nothing, and accepts damage: the log then ends before the first damaged record.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/inspect/load_progress.h"
 #include "cluster/inspect/wal/wal_overwrites.h"
 #include "cluster/inspect/wal/wal_values.h"
-#include "cluster/mvcc/txn/operations.h"
-#include "cluster/raft/types.h"
-#include "cluster/storage/wal/wal_reader.h"
+#include "cluster/server/mvcc/txn/operations.h"
+#include "cluster/server/raft/types.h"
+#include "cluster/server/storage/wal/wal_reader.h"
 
 #include <functional>
 #include <map>

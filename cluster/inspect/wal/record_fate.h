@@ -5,7 +5,7 @@
 // cluster reports, if there is one (see observe/entry_fate.h).
 #pragma once
 
-#include "cluster/telemetry/client_status.h"
+#include "cluster/common/telemetry/client_status.h"
 
 #include <optional>
 

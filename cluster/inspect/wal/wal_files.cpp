@@ -3,11 +3,11 @@
 
 #include "cluster/inspect/wal/wal_files.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/wal/wal_record.h"
 #include "cluster/inspect/wal/wal_walk.h"
-#include "cluster/storage/wal/wal_hole.h"
-#include "cluster/storage/wal/wal_reader.h"
+#include "cluster/server/storage/wal/wal_hole.h"
+#include "cluster/server/storage/wal/wal_reader.h"
 
 #include <cerrno>
 #include <unistd.h>

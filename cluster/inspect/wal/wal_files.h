@@ -5,11 +5,11 @@
 // and continues after damage where possible; damage is reported with its place.
 #pragma once
 
-#include "cluster/base/file_system.h"
-#include "cluster/base/result.h"
+#include "cluster/common/base/file_system.h"
+#include "cluster/common/base/result.h"
 #include "cluster/inspect/wal/wal_values.h"
 #include "cluster/inspect/wal/wal_walk.h"
-#include "cluster/storage/wal/wal_hole.h"
+#include "cluster/server/storage/wal/wal_hole.h"
 
 #include <cstdint>
 #include <optional>

@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/wal/wal_mark_list.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 
 #include <array>
 #include <utility>

@@ -3,7 +3,7 @@
 
 #include "cluster/inspect/wal/wal_marks.h"
 
-#include "cluster/base/protobuf_fields.h"
+#include "cluster/common/base/protobuf_fields.h"
 
 #include <array>
 

@@ -5,8 +5,8 @@
 // it (readWalRecords() from positionOf()).
 #pragma once
 
-#include "cluster/base/file_system.h"
-#include "cluster/base/result.h"
+#include "cluster/common/base/file_system.h"
+#include "cluster/common/base/result.h"
 #include "cluster/inspect/wal/wal_values.h"
 #include "cluster/inspect/wal/wal_walk.h"
 

@@ -3,9 +3,9 @@
 
 #include "cluster/inspect/wal/wal_record.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/base/protobuf_fields.h"
-#include "cluster/wire/request_text.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/protobuf_fields.h"
+#include "cluster/server/wire/request_text.h"
 
 #include <algorithm>
 #include <utility>

@@ -5,7 +5,7 @@
 #pragma once
 
 #include "cluster/inspect/wal/wal_values.h"
-#include "cluster/storage/wal/wal_format.h"
+#include "cluster/server/storage/wal/wal_format.h"
 
 #include <optional>
 #include <string>

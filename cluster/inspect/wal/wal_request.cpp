@@ -3,9 +3,9 @@
 
 #include "cluster/inspect/wal/wal_request.h"
 
-#include "cluster/base/protobuf_fields.h"
-#include "cluster/wire/members/membership_json.h"
-#include "cluster/wire/request_operation.h"
+#include "cluster/common/base/protobuf_fields.h"
+#include "cluster/server/wire/members/membership_json.h"
+#include "cluster/server/wire/request_operation.h"
 
 #include <algorithm>
 

@@ -4,7 +4,7 @@
 // These functions read keys, values and member names from a WAL entry without copying it. They accept any bytes.
 #pragma once
 
-#include "cluster/raft/types.h"
+#include "cluster/server/raft/types.h"
 
 #include <cstdint>
 #include <map>

@@ -4,7 +4,7 @@
 // Where an entry of the Raft log stands in the files of a member, and which entry stands at a place.
 #pragma once
 
-#include "cluster/base/file_system.h"
+#include "cluster/common/base/file_system.h"
 
 #include <atomic>
 #include <cstdint>

@@ -4,7 +4,7 @@
 // The parts of a write-ahead log as plain values, as wal_files.h and its neighbours read them.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 
 #include <cstdint>
 #include <string>

@@ -5,11 +5,11 @@
 // possible.
 #pragma once
 
-#include "cluster/base/file_system.h"
-#include "cluster/base/result.h"
+#include "cluster/common/base/file_system.h"
+#include "cluster/common/base/result.h"
 #include "cluster/inspect/wal/wal_values.h"
-#include "cluster/storage/wal/wal_format.h"
-#include "cluster/storage/wal/wal_reader.h"
+#include "cluster/server/storage/wal/wal_format.h"
+#include "cluster/server/storage/wal/wal_reader.h"
 
 #include <functional>
 #include <vector>

@@ -3,6 +3,7 @@
 
 #include "cluster/observe/caption/caption_finder.h"
 
+#include "cluster/common/telemetry/hanging_disk.h"
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
@@ -15,7 +16,6 @@
 #include "cluster/observe/feed/message_names.h"
 #include "cluster/observe/store_comparison.h"
 #include "cluster/observe/store_findings.h"
-#include "cluster/telemetry/hanging_disk.h"
 
 #include <algorithm>
 #include <set>

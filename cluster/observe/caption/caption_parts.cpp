@@ -3,12 +3,12 @@
 
 #include "cluster/observe/caption/caption_parts.h"
 
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/compare_text.h"
 #include "cluster/observe/conditional_put.h"
 #include "cluster/observe/feed/feed.h"
 #include "cluster/observe/feed/feed_parts.h"
 #include "cluster/observe/keys_text.h"
-#include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
 

@@ -3,17 +3,17 @@
 
 // These captions describe clients' requests and responses. A write that succeeds is described by its commit.
 
-#include "cluster/base/api_error.h"
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/telemetry/app_watch.h"
+#include "cluster/common/telemetry/command_names.h"
+#include "cluster/common/telemetry/compare_failed.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/caption/user_inputs.h"
 #include "cluster/observe/keys_text.h"
 #include "cluster/observe/open_call.h"
-#include "cluster/telemetry/app_watch.h"
-#include "cluster/telemetry/command_names.h"
-#include "cluster/telemetry/compare_failed.h"
-#include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
 

@@ -4,6 +4,8 @@
 // These captions describe faults. An action reaches the nodes one by one, so its caption is made from the faults that
 // are in force at the playhead, not from what the action asked for.
 
+#include "cluster/common/telemetry/hanging_disk.h"
+#include "cluster/common/telemetry/removed_exit.h"
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
@@ -14,8 +16,6 @@
 #include "cluster/observe/feed/message_names.h"
 #include "cluster/observe/link_faults.h"
 #include "cluster/observe/store_comparison.h"
-#include "cluster/telemetry/hanging_disk.h"
-#include "cluster/telemetry/removed_exit.h"
 
 #include <algorithm>
 #include <cmath>

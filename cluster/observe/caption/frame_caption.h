@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/observe/cluster_state.h"
 #include "cluster/observe/subject.h"
 

@@ -3,8 +3,8 @@
 
 // These captions describe leases, and the clients that hold a lock by renewing one.
 
-#include "cluster/base/coding.h"
-#include "cluster/base/lease_id.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/lease_id.h"
 #include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/feed/sentences.h"
 #include "cluster/observe/leadership.h"

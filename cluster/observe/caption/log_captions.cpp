@@ -3,8 +3,9 @@
 
 // These captions follow a write from the leader's log to its commit, and a follower's log as it catches up.
 
-#include "cluster/base/api_error.h"
-#include "cluster/base/coding.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/telemetry/compare_failed.h"
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
@@ -14,7 +15,6 @@
 #include "cluster/observe/leadership.h"
 #include "cluster/observe/link_faults.h"
 #include "cluster/observe/open_call.h"
-#include "cluster/telemetry/compare_failed.h"
 
 #include <algorithm>
 #include <cstdlib>

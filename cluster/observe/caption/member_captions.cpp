@@ -3,7 +3,7 @@
 
 // These captions follow a membership change from its request to the new quorum, or to the reason for its refusal.
 
-#include "cluster/base/api_error.h"
+#include "cluster/common/base/api_error.h"
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"

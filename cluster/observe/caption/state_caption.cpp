@@ -3,12 +3,12 @@
 
 #include "cluster/observe/caption/state_caption.h"
 
+#include "cluster/common/telemetry/hanging_disk.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/etcd_differences.h"
 #include "cluster/observe/link_faults.h"
 #include "cluster/observe/lock_holders.h"
-#include "cluster/telemetry/hanging_disk.h"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/observe/cluster_state.h"
 
 namespace raftarium::observe {

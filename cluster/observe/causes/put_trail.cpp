@@ -3,9 +3,9 @@
 
 #include "cluster/observe/causes/put_trail.h"
 
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/causes/wal_records.h"
 #include "cluster/observe/entry_fate.h"
-#include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
 #include <map>

@@ -3,7 +3,7 @@
 
 #include "cluster/observe/causes/storage_text.h"
 
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/byte_text.h"
 #include "cluster/observe/feed/feed_parts.h"
 
 #include <algorithm>

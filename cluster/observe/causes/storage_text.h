@@ -4,7 +4,7 @@
 // These functions explain the events in a node's store, watchers and WAL, most of which have no line in the event feed.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/observe/cluster_state.h"
 
 #include <optional>

@@ -4,7 +4,7 @@
 // Telemetry names no cause for a client's report, a lease's timer or a process's exit. This file finds the earlier
 // events of the same operation, lease, snapshot or disk.
 
-#include "cluster/base/api_error.h"
+#include "cluster/common/base/api_error.h"
 #include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/caption/event_sentences.h"
 #include "cluster/observe/causes/why_chain.h"

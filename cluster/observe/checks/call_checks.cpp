@@ -3,8 +3,8 @@
 
 #include "cluster/observe/checks/call_checks.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/telemetry/operation_text.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/telemetry/operation_text.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 
 #include "cluster/observe/checks/checker.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/observe/cluster_reset.h"
 
 #include <algorithm>

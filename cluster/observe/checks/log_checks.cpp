@@ -3,8 +3,8 @@
 
 #include "cluster/observe/checks/log_checks.h"
 
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/entry_content.h"
-#include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
 #include <functional>

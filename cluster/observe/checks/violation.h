@@ -5,7 +5,7 @@
 // be in a cluster that keeps it. Every check looks at telemetry alone.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/observe/subject.h"
 
 #include <cstddef>

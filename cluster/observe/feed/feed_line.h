@@ -4,7 +4,7 @@
 // A line of the feed: a sentence as data, so that the app can say it in another language.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/observe/event.h"
 #include "cluster/observe/subject.h"
 

@@ -3,7 +3,7 @@
 
 #include "cluster/observe/feed/feed_parts.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 
 #include <algorithm>
 #include <format>

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Elections, the log, snapshots and membership.
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/feed/feed_parts.h"
-#include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
 #include <string_view>

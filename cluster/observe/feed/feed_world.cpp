@@ -2,9 +2,13 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Processes, links, lost messages, leases, watchers and clients.
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
-#include "cluster/base/lease_id.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/lease_id.h"
+#include "cluster/common/telemetry/app_watch.h"
+#include "cluster/common/telemetry/compare_failed.h"
+#include "cluster/common/telemetry/hanging_disk.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/etcd_differences.h"
 #include "cluster/observe/feed/feed_links.h"
@@ -12,10 +16,6 @@
 #include "cluster/observe/feed/message_names.h"
 #include "cluster/observe/open_call.h"
 #include "cluster/observe/store_comparison.h"
-#include "cluster/telemetry/app_watch.h"
-#include "cluster/telemetry/compare_failed.h"
-#include "cluster/telemetry/hanging_disk.h"
-#include "cluster/telemetry/operation_text.h"
 
 #include <string_view>
 

@@ -4,7 +4,7 @@
 // What each kind of message is called: "vote request".
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/observe/event.h"
 
 namespace raftarium::observe {

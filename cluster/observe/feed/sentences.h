@@ -4,7 +4,7 @@
 // Every sentence of the feed, by name.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 
 #include <cstddef>
 #include <cstdint>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/observe/cluster_reset.h"
 #include "cluster/observe/cluster_state.h"
 #include "cluster/observe/reduce/reducers.h"

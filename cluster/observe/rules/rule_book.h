@@ -5,7 +5,7 @@
 // each with the condition that it tests. What a rule decided is computed from its values (telemetry/causes.h) alone.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/observe/cluster_state.h"
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This function repeats the Raft core's tests (cluster/raft) on what an observer knows about a node.
+// This function repeats the Raft core's tests (cluster/server/raft) on what an observer knows about a node.
 #pragma once
 
 #include "cluster/observe/history.h"

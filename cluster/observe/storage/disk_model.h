@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // DiskModel records, for one node, which records its WAL ends with, how many of them are durable, and what its last
-// restart did. cluster/storage/FORMATS.md describes the records.
+// restart did. cluster/server/storage/FORMATS.md describes the records.
 #pragma once
 
 #include "cluster/observe/cluster_state.h"

@@ -3,7 +3,7 @@
 
 #include "cluster/observe/storage/disk_record_bytes.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 
 #include <algorithm>
 

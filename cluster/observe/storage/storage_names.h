@@ -4,7 +4,7 @@
 // These functions give the names that the storage views, the inspector and the command line must agree on.
 #pragma once
 
-#include "cluster/telemetry/storage_events.h"
+#include "cluster/common/telemetry/storage_events.h"
 
 #include <algorithm>
 #include <cstdint>

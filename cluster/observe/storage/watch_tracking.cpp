@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file names watchers, chooses the ones to track in detail, and records their moves and deliveries.
+#include "cluster/common/telemetry/app_watch.h"
 #include "cluster/observe/storage/watch_updates.h"
 #include "cluster/observe/store_events.h"
-#include "cluster/telemetry/app_watch.h"
 
 #include <algorithm>
 

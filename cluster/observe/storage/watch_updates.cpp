@@ -3,7 +3,7 @@
 
 #include "cluster/observe/storage/watch_updates.h"
 
-#include "cluster/telemetry/app_watch.h"
+#include "cluster/common/telemetry/app_watch.h"
 
 #include <algorithm>
 

@@ -4,8 +4,8 @@
 // A Caption records what a lesson or a teacher told the audience, so that a recording can show it again.
 #pragma once
 
-#include "cluster/base/localized_text.h"
-#include "cluster/base/result.h"
+#include "cluster/common/base/localized_text.h"
+#include "cluster/common/base/result.h"
 #include "cluster/observe/event.h"
 #include "cluster/observe/view_names.h"
 

@@ -4,7 +4,7 @@
 // addEncodedRecord() copies a record from one recording to another without decoding it.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <string_view>
 

@@ -3,10 +3,10 @@
 
 #include "cluster/observe/trace/event_file.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/telemetry/codec.h"
 #include "cluster/observe/earlier.h"
 #include "cluster/observe/trace/trace_format.h"
-#include "cluster/telemetry/codec.h"
 #include "proto/raftarium/trace.pb.h"
 
 #include <google/protobuf/arena.h>

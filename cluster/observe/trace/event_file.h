@@ -5,7 +5,7 @@
 // of a recording (proto/raftarium/trace.proto). The file goes with its owner, also when the program is killed.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/observe/event.h"
 
 #include <cstdint>

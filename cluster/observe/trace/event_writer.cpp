@@ -3,7 +3,7 @@
 
 #include "cluster/observe/trace/event_writer.h"
 
-#include "cluster/telemetry/codec.h"
+#include "cluster/common/telemetry/codec.h"
 #include "proto/raftarium/telemetry.pb.h"
 
 #include <variant>

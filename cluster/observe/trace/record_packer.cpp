@@ -3,8 +3,8 @@
 
 #include "cluster/observe/trace/record_packer.h"
 
-#include "cluster/base/check.h"
-#include "cluster/base/coding.h"
+#include "cluster/common/base/check.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/observe/trace/trace_format.h"
 
 #include <zstd.h>

@@ -6,7 +6,7 @@
 // pack badly; each part can be read as soon as it is there.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <cstddef>
 #include <memory>

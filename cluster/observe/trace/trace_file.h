@@ -5,7 +5,7 @@
 // to its last whole record; damage before that is an error with the offset.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/observe/event.h"
 
 #include <cstddef>

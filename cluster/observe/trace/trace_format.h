@@ -4,7 +4,7 @@
 // Constants and frames of the trace file; its layout stands in proto/raftarium/trace.proto.
 #pragma once
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 
 #include <cstddef>
 #include <cstdint>

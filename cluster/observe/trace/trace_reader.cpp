@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
+#include "cluster/common/telemetry/codec.h"
 #include "cluster/observe/earlier.h"
 #include "cluster/observe/trace/trace_file.h"
 #include "cluster/observe/trace/trace_format.h"
 #include "cluster/observe/trace/trace_records.h"
-#include "cluster/telemetry/codec.h"
 #include "proto/raftarium/trace.pb.h"
 
 #include <google/protobuf/arena.h>

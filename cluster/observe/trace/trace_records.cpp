@@ -3,7 +3,7 @@
 
 #include "cluster/observe/trace/trace_records.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/observe/trace/trace_format.h"
 #include "proto/raftarium/trace.pb.h"
 

@@ -4,7 +4,7 @@
 // The records of a recording of any version, one after another, as they were written: TraceRecord in protobuf's form.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/observe/trace/record_packer.h"
 
 #include <cstdint>

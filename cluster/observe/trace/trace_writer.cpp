@@ -1,14 +1,14 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/telemetry/codec.h"
 #include "cluster/observe/trace/caption.h"
 #include "cluster/observe/trace/encoded_record.h"
 #include "cluster/observe/trace/record_packer.h"
 #include "cluster/observe/trace/trace_file.h"
 #include "cluster/observe/trace/trace_format.h"
 #include "cluster/observe/trace/trace_in_memory.h"
-#include "cluster/telemetry/codec.h"
 #include "proto/raftarium/trace.pb.h"
 
 #include <cerrno>

@@ -3,8 +3,8 @@
 
 #include "cluster/observe/trace/without_values.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/telemetry/operation_codec.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/telemetry/operation_codec.h"
 #include "proto/raftarium/telemetry.pb.h"
 
 #include <string_view>

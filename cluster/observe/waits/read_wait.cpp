@@ -3,12 +3,12 @@
 
 // This file follows a linearizable read through its ReadIndex round (section 6.4 of the Raft thesis).
 
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/caption/user_inputs.h"
 #include "cluster/observe/feed/message_names.h"
 #include "cluster/observe/keys_text.h"
 #include "cluster/observe/waits/waits.h"
-#include "cluster/telemetry/operation_text.h"
 
 #include <algorithm>
 #include <map>

@@ -3,11 +3,11 @@
 
 #include "cluster/observe/waits/waits.h"
 
+#include "cluster/common/telemetry/command_names.h"
+#include "cluster/common/telemetry/compare_failed.h"
 #include "cluster/observe/entry_fate.h"
 #include "cluster/observe/keys_text.h"
 #include "cluster/observe/open_call.h"
-#include "cluster/telemetry/command_names.h"
-#include "cluster/telemetry/compare_failed.h"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 // caption and the list of clients agree.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/observe/history.h"
 
 #include <optional>

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl cluster kill|cut|pace|...: one command for each verb of the actions, made from their descriptions.
-#include "cluster/archive/file_use.h"
+#include "cluster/common/archive/file_use.h"
 #include "cluster/control/action/action_needs.h"
 #include "cluster/control/action/action_words.h"
 #include "cluster/control/capabilities.h"

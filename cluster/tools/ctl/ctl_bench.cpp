@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl bench put|range|txn|watch|lease.
-#include "cluster/load/load.h"
+#include "cluster/control/load/load.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
 

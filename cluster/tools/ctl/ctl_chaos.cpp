@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl cluster chaos: disturbs a cluster by a timetable that a seed makes again.
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/control/action/action_words.h"
 #include "cluster/control/chaos/chaos_run.h"
 #include "cluster/control/chaos/cluster_chaos.h"

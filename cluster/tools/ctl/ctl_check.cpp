@@ -4,8 +4,8 @@
 // This file implements "raftariumctl check perf" and "check datascale".
 #include "cluster/tools/ctl/ctl_check.h"
 
-#include "cluster/base/text.h"
-#include "cluster/client/http_get.h"
+#include "cluster/common/base/text.h"
+#include "cluster/control/client/http_get.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_run.h"
 #include "cluster/tools/ctl/ctl_text.h"

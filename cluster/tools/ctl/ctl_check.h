@@ -4,7 +4,7 @@
 // This function evaluates the results of `check perf`, with etcdctl's limits and wording.
 #pragma once
 
-#include "cluster/load/load.h"
+#include "cluster/control/load/load.h"
 
 #include <string>
 

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file has raftariumctl cluster clock, which shows or changes the state of the cluster clock.
-#include "cluster/base/text.h"
-#include "cluster/clock/paused_warning.h"
+#include "cluster/common/base/text.h"
+#include "cluster/common/clock/paused_warning.h"
 #include "cluster/control/action/action_words.h"
 #include "cluster/control/socket/supervisor_protocol.h"
 #include "cluster/control/why_not.h"

@@ -2,11 +2,12 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl cluster ...: create, list, status, log, destroy.
-#include "cluster/base/coding.h"
-#include "cluster/base/text.h"
-#include "cluster/client/users_client.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/text.h"
+#include "cluster/common/telemetry/hanging_disk.h"
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/capabilities.h"
+#include "cluster/control/client/users_client.h"
 #include "cluster/control/etcd_program.h"
 #include "cluster/control/join/join.h"
 #include "cluster/control/socket/supervisor_protocol.h"
@@ -16,7 +17,6 @@
 #include "cluster/control/store/store_probe.h"
 #include "cluster/control/why_not.h"
 #include "cluster/observe/storage/storage_names.h"
-#include "cluster/telemetry/hanging_disk.h"
 #include "cluster/tools/ctl/ctl_cluster_engine.h"
 #include "cluster/tools/ctl/ctl_cluster_health.h"
 #include "cluster/tools/ctl/ctl_command.h"

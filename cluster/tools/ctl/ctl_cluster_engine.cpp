@@ -3,7 +3,7 @@
 
 #include "cluster/tools/ctl/ctl_cluster_engine.h"
 
-#include "cluster/base/other_users.h"
+#include "cluster/common/base/other_users.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/etcd_program.h"

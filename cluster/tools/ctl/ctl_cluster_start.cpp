@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl cluster start: supervises in the foreground, or leaves a supervisor behind.
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/capabilities.h"
 #include "cluster/control/etcd_program.h"

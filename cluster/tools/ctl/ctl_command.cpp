@@ -3,10 +3,10 @@
 
 #include "cluster/tools/ctl/ctl_command.h"
 
-#include "cluster/archive/file_use.h"
-#include "cluster/client/files_check.h"
-#include "cluster/client/keep_alive.h"
+#include "cluster/common/archive/file_use.h"
 #include "cluster/control/action/command_text.h"
+#include "cluster/control/client/files_check.h"
+#include "cluster/control/client/keep_alive.h"
 #include "cluster/control/spec/login.h"
 #include "cluster/tools/ctl/ctl_password.h"
 #include "cluster/tools/ctl/ctl_terminal.h"

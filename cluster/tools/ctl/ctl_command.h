@@ -4,9 +4,9 @@
 // What all commands of raftariumctl share. A command is a CLI11 subcommand whose callback calls run().
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/etcd_client.h"
-#include "cluster/client/users_client.h"
+#include "cluster/common/base/result.h"
+#include "cluster/control/client/etcd_client.h"
+#include "cluster/control/client/users_client.h"
 #include "cluster/control/controller.h"
 #include "cluster/tools/ctl/ctl_exit.h"
 #include "cluster/tools/ctl/ctl_format.h"

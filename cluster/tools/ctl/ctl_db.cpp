@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements "raftariumctl db get", "db history" and "db export", which read a store without starting a node.
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
-#include "cluster/base/text.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/text.h"
 #include "cluster/inspect/database/member_database.h"
 #include "cluster/inspect/history/doubt_text.h"
 #include "cluster/inspect/history/revision_doubts.h"

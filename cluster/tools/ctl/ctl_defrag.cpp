@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements "raftariumctl defrag", for running members and for the files of a stopped one.
-#include "cluster/base/text.h"
-#include "cluster/storage/files/posix_file_system.h"
+#include "cluster/common/base/text.h"
+#include "cluster/server/storage/files/posix_file_system.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_offline.h"
 

@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl endpoint status|health|hashkv.
-#include "cluster/base/api_error.h"
-#include "cluster/base/clock.h"
-#include "cluster/base/text.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/base/text.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
 

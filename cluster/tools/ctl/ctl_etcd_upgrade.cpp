@@ -3,8 +3,8 @@
 
 #include "cluster/tools/ctl/ctl_etcd_upgrade.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/base/version.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/version.h"
 #include "cluster/control/etcd_program.h"
 #include "cluster/inspect/wal/member_log.h"
 #include "cluster/tools/ctl/ctl_command.h"

@@ -4,7 +4,7 @@
 // checkEtcdUpgrade() rejects a change of a cluster's etcd program after which the nodes would not start.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/control/spec/cluster_spec.h"
 
 namespace raftarium::tools {

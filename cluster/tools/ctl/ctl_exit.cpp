@@ -3,7 +3,7 @@
 
 #include "cluster/tools/ctl/ctl_exit.h"
 
-#include "cluster/base/api_error.h"
+#include "cluster/common/base/api_error.h"
 
 #include <utility>
 

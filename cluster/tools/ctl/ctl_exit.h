@@ -5,7 +5,7 @@
 // for invalid arguments and 1 for other errors. As etcdctl or etcdutl, it uses their exit codes.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <cstdint>
 #include <string>

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements "raftariumctl backup", etcdutl's only command besides `snapshot` and `defrag`.
-#include "cluster/storage/files/posix_file_system.h"
+#include "cluster/server/storage/files/posix_file_system.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_offline.h"
 

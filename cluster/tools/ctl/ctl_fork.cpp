@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl cluster fork: a copy of a cluster that runs beside it from the same moment on.
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/tools/ctl/ctl_command.h"
 
 namespace raftarium::tools {

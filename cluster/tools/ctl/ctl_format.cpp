@@ -3,8 +3,8 @@
 
 #include "cluster/tools/ctl/ctl_format.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/base/version.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/version.h"
 #include "cluster/tools/ctl/ctl_format_parts.h"
 #include "cluster/tools/ctl/ctl_format_protobuf.h"
 #include "cluster/tools/ctl/ctl_text.h"

@@ -4,12 +4,12 @@
 // Answers in etcdctl's output formats (-w simple|json|table|fields|protobuf), byte for byte as etcdctl 3.5 writes them.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/cluster_calls.h"
-#include "cluster/client/etcd_client.h"
-#include "cluster/client/txn.h"
-#include "cluster/client/users_client.h"
-#include "cluster/storage/snapshot/snapshot_database.h"
+#include "cluster/common/base/result.h"
+#include "cluster/control/client/cluster_calls.h"
+#include "cluster/control/client/etcd_client.h"
+#include "cluster/control/client/txn.h"
+#include "cluster/control/client/users_client.h"
+#include "cluster/server/storage/snapshot/snapshot_database.h"
 
 #include <optional>
 #include <string>

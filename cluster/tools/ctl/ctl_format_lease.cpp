@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-#include "cluster/base/lease_id.h"
+#include "cluster/common/base/lease_id.h"
 #include "cluster/tools/ctl/ctl_format.h"
 #include "cluster/tools/ctl/ctl_format_parts.h"
 #include "cluster/tools/ctl/ctl_format_protobuf.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // The answers about members in etcdctl's formats.
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/tools/ctl/ctl_format.h"
 #include "cluster/tools/ctl/ctl_format_parts.h"
 #include "cluster/tools/ctl/ctl_format_protobuf.h"

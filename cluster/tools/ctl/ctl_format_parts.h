@@ -4,8 +4,8 @@
 // What the answers in etcdctl's formats are put together from: JSON objects and lines of the form "fields".
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/etcd_client.h"
+#include "cluster/common/base/result.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/tools/ctl/ctl_exit.h"
 
 #include <nlohmann/json.hpp>

@@ -5,10 +5,10 @@
 // lease responses.
 #pragma once
 
-#include "cluster/client/cluster_calls.h"
-#include "cluster/client/etcd_types.h"
-#include "cluster/client/txn.h"
-#include "cluster/client/users_client.h"
+#include "cluster/control/client/cluster_calls.h"
+#include "cluster/control/client/etcd_types.h"
+#include "cluster/control/client/txn.h"
+#include "cluster/control/client/users_client.h"
 #include "cluster/tools/ctl/ctl_exit.h"
 
 #include <string>

@@ -3,15 +3,15 @@
 
 #include "cluster/tools/ctl/ctl_given_logs.h"
 
-#include "cluster/base/protobuf_fields.h"
-#include "cluster/base/version.h"
+#include "cluster/common/base/protobuf_fields.h"
+#include "cluster/common/base/version.h"
 #include "cluster/control/given/impossible_logs.h"
 #include "cluster/control/given/log_notation.h"
 #include "cluster/control/spec/spec_file.h"
 #include "cluster/control/text_blocks.h"
-#include "cluster/node/start/first_disk.h"
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/wire/requests.h"
+#include "cluster/server/node/start/first_disk.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/wire/requests.h"
 
 #include <algorithm>
 #include <cstdio>

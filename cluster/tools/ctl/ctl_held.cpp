@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl cluster held.
-#include "cluster/base/coding.h"
-#include "cluster/base/text.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/text.h"
 #include "cluster/control/action/action_words.h"
 #include "cluster/control/socket/supervisor_protocol.h"
 #include "cluster/observe/feed/message_names.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl cluster join and leave: a learner of ours in a running cluster of others.
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/join/join.h"
 #include "cluster/tools/ctl/ctl_command.h"

@@ -4,8 +4,8 @@
 // raftariumctl get|put|del.
 #include "cluster/tools/ctl/ctl_key.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/base/lease_id.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/lease_id.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
 

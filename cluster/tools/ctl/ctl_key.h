@@ -4,7 +4,7 @@
 // What get, put and del are told, on the command line and in the lines of a transaction.
 #pragma once
 
-#include "cluster/client/txn.h"
+#include "cluster/control/client/txn.h"
 #include "cluster/tools/ctl/ctl_command.h"
 
 #include <string>

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements "raftariumctl keys import", "keys copy" and "keys move", which use the same plan as the app.
-#include "cluster/base/byte_text.h"
-#include "cluster/base/text.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/control/plan/plan_comparison.h"
 #include "cluster/control/plan/plan_sources.h"
 #include "cluster/control/progress.h"

@@ -3,11 +3,11 @@
 
 #include "cluster/tools/ctl/ctl_keys_report.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/control/keys/value_excerpts.h"
 #include "cluster/control/plan/plan_text.h"
 #include "cluster/control/store/key_file.h"
-#include "cluster/keys/value_excerpts.h"
 
 #include <absl/strings/str_join.h>
 #include <nlohmann/json.hpp>

@@ -2,11 +2,11 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl lease grant|revoke|timetolive|list|keep-alive.
-#include "cluster/base/coding.h"
-#include "cluster/base/lease_id.h"
-#include "cluster/base/numbers.h"
-#include "cluster/base/text.h"
-#include "cluster/client/lease_keeper.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/lease_id.h"
+#include "cluster/common/base/numbers.h"
+#include "cluster/common/base/text.h"
+#include "cluster/control/client/lease_keeper.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
 

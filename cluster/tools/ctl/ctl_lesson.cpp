@@ -2,15 +2,15 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file defines `raftariumctl lesson`, which checks and runs lessons without a window.
-#include "cluster/base/clock.h"
-#include "cluster/lesson/advice.h"
-#include "cluster/lesson/etcd_support.h"
-#include "cluster/lesson/facts.h"
-#include "cluster/lesson/guessing.h"
-#include "cluster/lesson/headless_run.h"
-#include "cluster/lesson/lesson_file.h"
-#include "cluster/lesson/library.h"
-#include "cluster/lesson/mistakes.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/teaching/lesson/advice.h"
+#include "cluster/teaching/lesson/etcd_support.h"
+#include "cluster/teaching/lesson/facts.h"
+#include "cluster/teaching/lesson/guessing.h"
+#include "cluster/teaching/lesson/headless_run.h"
+#include "cluster/teaching/lesson/lesson_file.h"
+#include "cluster/teaching/lesson/library.h"
+#include "cluster/teaching/lesson/mistakes.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
 

@@ -3,8 +3,8 @@
 
 // This file implements "raftariumctl lock" and "elect". They use only keys, leases and watches, and interoperate with
 // etcdctl's.
-#include "cluster/client/lease_keeper.h"
-#include "cluster/client/ownership.h"
+#include "cluster/control/client/lease_keeper.h"
+#include "cluster/control/client/ownership.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_run.h"
 

@@ -3,11 +3,11 @@
 
 // raftariumctl: etcdctl's and etcdutl's commands and formats, and commands for local clusters and files. Called by the
 // name of one of those, it is that program alone.
-#include "cluster/base/shell_word.h"
-#include "cluster/base/text.h"
-#include "cluster/base/typed_syntax.h"
-#include "cluster/client/receipt.h"
-#include "cluster/os/atomic_write.h"
+#include "cluster/common/base/shell_word.h"
+#include "cluster/common/base/text.h"
+#include "cluster/common/base/typed_syntax.h"
+#include "cluster/common/os/atomic_write.h"
+#include "cluster/control/client/receipt.h"
 #include "cluster/tools/ctl/ctl_endpoint_flags.h"
 #include "cluster/tools/ctl/ctl_program.h"
 #include "cluster/tools/ctl/ctl_usage.h"

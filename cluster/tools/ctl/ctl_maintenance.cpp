@@ -2,12 +2,12 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl alarm, compaction, move-leader, downgrade, version.
-#include "cluster/base/coding.h"
-#include "cluster/base/commit.h"
-#include "cluster/base/numbers.h"
-#include "cluster/base/text.h"
-#include "cluster/base/version.h"
-#include "cluster/client/cluster_calls.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/commit.h"
+#include "cluster/common/base/numbers.h"
+#include "cluster/common/base/text.h"
+#include "cluster/common/base/version.h"
+#include "cluster/control/client/cluster_calls.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
 

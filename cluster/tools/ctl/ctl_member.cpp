@@ -3,9 +3,9 @@
 
 // raftariumctl member list|add|remove|update|promote, as etcdctl has them. They change the cluster's membership alone;
 // to start a process for a new member, or to end that of a removed one, there is `raftariumctl cluster add|remove`.
-#include "cluster/base/coding.h"
-#include "cluster/base/text.h"
-#include "cluster/client/cluster_calls.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/text.h"
+#include "cluster/control/client/cluster_calls.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
 

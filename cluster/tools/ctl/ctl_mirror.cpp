@@ -3,9 +3,9 @@
 
 // This file implements "raftariumctl make-mirror". It copies the current keys, then mirrors each revision in one
 // transaction, or in several if it is too large.
-#include "cluster/client/files_check.h"
-#include "cluster/client/paged_range.h"
-#include "cluster/client/txn.h"
+#include "cluster/control/client/files_check.h"
+#include "cluster/control/client/paged_range.h"
+#include "cluster/control/client/txn.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_password.h"
 

@@ -3,13 +3,13 @@
 
 #include "cluster/tools/ctl/ctl_offline.h"
 
-#include "cluster/archive/file_use.h"
+#include "cluster/common/archive/file_use.h"
+#include "cluster/common/os/atomic_write.h"
 #include "cluster/inspect/database/member_files.h"
-#include "cluster/os/atomic_write.h"
-#include "cluster/storage/backend/lmdb_backend.h"
-#include "cluster/storage/bbolt/bbolt_reader.h"
-#include "cluster/storage/bbolt/bbolt_writer.h"
-#include "cluster/storage/files/copy_file.h"
+#include "cluster/server/storage/backend/lmdb_backend.h"
+#include "cluster/server/storage/bbolt/bbolt_reader.h"
+#include "cluster/server/storage/bbolt/bbolt_writer.h"
+#include "cluster/server/storage/files/copy_file.h"
 
 #include <fcntl.h>
 #include <sys/file.h>

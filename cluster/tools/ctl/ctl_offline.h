@@ -4,8 +4,8 @@
 // These functions work on the files of a stopped Raftarium or etcd member. They fail if the member is running.
 #pragma once
 
-#include "cluster/base/file_system.h"
-#include "cluster/base/result.h"
+#include "cluster/common/base/file_system.h"
+#include "cluster/common/base/result.h"
 
 #include <cstdint>
 #include <string>

@@ -4,7 +4,7 @@
 // The stage's views need Qt, which raftariumctl does not link, so this function has the app draw a page's pictures.
 #pragma once
 
-#include "cluster/page/page.h"
+#include "cluster/web/page/page.h"
 
 #include <string>
 

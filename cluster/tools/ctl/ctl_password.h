@@ -4,7 +4,7 @@
 // Names and passwords of users, given with the flags or asked for, as etcdctl does both.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <optional>
 #include <string>

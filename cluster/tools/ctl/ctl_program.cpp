@@ -4,7 +4,7 @@
 // This file builds the command trees of raftariumctl, etcdctl and etcdutl.
 #include "cluster/tools/ctl/ctl_program.h"
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 
 #include <algorithm>
 

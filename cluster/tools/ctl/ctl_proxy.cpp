@@ -2,10 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements `raftariumctl proxy`, which the supervisor runs in front of each etcd member.
-#include "cluster/archive/file_use.h"
-#include "cluster/base/clock.h"
-#include "cluster/base/coding.h"
-#include "cluster/proxy/proxy_process.h"
+#include "cluster/common/archive/file_use.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/control/proxy/proxy_process.h"
 #include "cluster/tools/ctl/ctl_command.h"
 
 #include <limits>

@@ -3,12 +3,12 @@
 
 #include "cluster/tools/ctl/ctl_puzzle.h"
 
-#include "cluster/base/catalog.h"
-#include "cluster/exercise/puzzle/game.h"
-#include "cluster/lesson/fact_tables.h"
-#include "cluster/lesson/facts.h"
+#include "cluster/common/base/catalog.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/caption/caption_finder.h"
-#include "cluster/telemetry/operation_text.h"
+#include "cluster/teaching/exercise/puzzle/game.h"
+#include "cluster/teaching/lesson/fact_tables.h"
+#include "cluster/teaching/lesson/facts.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
 

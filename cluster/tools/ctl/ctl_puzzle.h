@@ -4,7 +4,7 @@
 // playPuzzle() lets a student play a puzzle in the terminal, with one move on each line of standard input.
 #pragma once
 
-#include "cluster/exercise/exercise.h"
+#include "cluster/teaching/exercise/exercise.h"
 
 #include <string>
 

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file has raftariumctl cluster rewind, branches and save.
-#include "cluster/base/shell_word.h"
-#include "cluster/base/text.h"
+#include "cluster/common/base/shell_word.h"
+#include "cluster/common/base/text.h"
 #include "cluster/control/progress.h"
 #include "cluster/control/rewind/run_files.h"
 #include "cluster/control/socket/supervisor_protocol.h"

@@ -5,7 +5,7 @@
 // command.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <stop_token>
 #include <string>

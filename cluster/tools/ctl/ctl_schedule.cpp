@@ -2,11 +2,11 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements "raftariumctl schedule", which shows step by step what breaks when a Raft rule is disabled.
-#include "cluster/archive/file_use.h"
+#include "cluster/common/archive/file_use.h"
 #include "cluster/control/supervisor/node_command.h"
-#include "cluster/laboratory/find_schedule.h"
-#include "cluster/lesson/headless_schedule.h"
-#include "cluster/schedule/library.h"
+#include "cluster/teaching/laboratory/find_schedule.h"
+#include "cluster/teaching/lesson/headless_schedule.h"
+#include "cluster/teaching/schedule/library.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
 

@@ -2,10 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements "raftariumctl schedule record", which saves the steps that the user chooses on real processes.
+#include "cluster/common/os/atomic_write.h"
 #include "cluster/control/spec/paths.h"
-#include "cluster/lesson/headless_schedule.h"
-#include "cluster/os/atomic_write.h"
-#include "cluster/schedule/schedule_file.h"
+#include "cluster/teaching/lesson/headless_schedule.h"
+#include "cluster/teaching/schedule/schedule_file.h"
 #include "cluster/tools/ctl/ctl_command.h"
 
 #include <absl/strings/ascii.h>

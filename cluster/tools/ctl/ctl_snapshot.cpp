@@ -2,12 +2,12 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl snapshot save, status, restore.
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/os/atomic_write.h"
 #include "cluster/inspect/database/backup_file.h"
-#include "cluster/node/start/restore.h"
-#include "cluster/os/atomic_write.h"
-#include "cluster/storage/files/posix_file_system.h"
-#include "cluster/storage/snapshot/snapshot_database.h"
+#include "cluster/server/node/start/restore.h"
+#include "cluster/server/storage/files/posix_file_system.h"
+#include "cluster/server/storage/snapshot/snapshot_database.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_text.h"
 

@@ -3,8 +3,8 @@
 
 #include "cluster/tools/ctl/ctl_terminal.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/text_encoding.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/text_encoding.h"
 
 #include <algorithm>
 

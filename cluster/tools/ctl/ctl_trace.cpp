@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl cluster feed, trace record, trace dump.
-#include "cluster/archive/file_use.h"
-#include "cluster/base/clock.h"
-#include "cluster/base/text.h"
+#include "cluster/common/archive/file_use.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/base/text.h"
 #include "cluster/control/fd.h"
 #include "cluster/control/feed/event_order.h"
 #include "cluster/control/feed/live_feed.h"

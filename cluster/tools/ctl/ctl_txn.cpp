@@ -5,10 +5,10 @@
 // is done if they hold, then what is done if not, each part ended by an empty line or by the end of the input.
 #include "cluster/tools/ctl/ctl_txn.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/base/lease_id.h"
-#include "cluster/base/numbers.h"
-#include "cluster/base/text.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/base/lease_id.h"
+#include "cluster/common/base/numbers.h"
+#include "cluster/common/base/text.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_key.h"
 #include "cluster/tools/ctl/ctl_line.h"

@@ -5,7 +5,7 @@
 // blanks around a sign, a quoted value that begins with "-".
 #pragma once
 
-#include "cluster/client/txn.h"
+#include "cluster/control/client/txn.h"
 
 #include <string>
 

@@ -5,7 +5,7 @@
 // them.
 #include "cluster/tools/ctl/ctl_users.h"
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/tools/ctl/ctl_password.h"
 
 #include <utility>

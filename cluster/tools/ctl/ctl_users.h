@@ -4,7 +4,7 @@
 // What the commands about users and roles have in common.
 #pragma once
 
-#include "cluster/client/users_client.h"
+#include "cluster/control/client/users_client.h"
 #include "cluster/tools/ctl/ctl_command.h"
 
 #include <functional>

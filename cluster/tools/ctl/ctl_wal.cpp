@@ -2,15 +2,15 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // raftariumctl wal dump, db dump, db damage, db relocate.
-#include "cluster/archive/file_use.h"
-#include "cluster/base/text.h"
-#include "cluster/base/url.h"
+#include "cluster/common/archive/file_use.h"
+#include "cluster/common/base/text.h"
+#include "cluster/common/base/url.h"
 #include "cluster/inspect/database/member_files.h"
 #include "cluster/inspect/listing/database_dump.h"
 #include "cluster/inspect/listing/wal_dump.h"
-#include "cluster/node/start/damage_store.h"
-#include "cluster/node/start/relocate.h"
-#include "cluster/storage/files/posix_file_system.h"
+#include "cluster/server/node/start/damage_store.h"
+#include "cluster/server/node/start/relocate.h"
+#include "cluster/server/storage/files/posix_file_system.h"
 #include "cluster/tools/ctl/ctl_command.h"
 #include "cluster/tools/ctl/ctl_given_logs.h"
 #include "cluster/tools/ctl/ctl_text.h"

@@ -4,7 +4,7 @@
 // These types parse the arguments of a watch, from the command line or from `watch -i`, and print its events.
 #pragma once
 
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/tools/ctl/ctl_command.h"
 
 #include <mutex>

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements "raftariumctl watch --interactive".
-#include "cluster/client/watch_progress.h"
+#include "cluster/control/client/watch_progress.h"
 #include "cluster/tools/ctl/ctl_line.h"
 #include "cluster/tools/ctl/ctl_usage.h"
 #include "cluster/tools/ctl/ctl_watch.h"

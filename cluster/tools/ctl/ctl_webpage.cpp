@@ -5,13 +5,13 @@
 // a lesson.
 #include "cluster/tools/ctl/ctl_webpage.h"
 
-#include "cluster/archive/file_use.h"
-#include "cluster/lesson/headless_run.h"
-#include "cluster/lesson/library.h"
-#include "cluster/os/atomic_write.h"
-#include "cluster/page/page.h"
+#include "cluster/common/archive/file_use.h"
+#include "cluster/common/os/atomic_write.h"
+#include "cluster/teaching/lesson/headless_run.h"
+#include "cluster/teaching/lesson/library.h"
 #include "cluster/tools/ctl/ctl_page_pictures.h"
 #include "cluster/tools/ctl/ctl_text.h"
+#include "cluster/web/page/page.h"
 
 #include <cerrno>
 #include <charconv>

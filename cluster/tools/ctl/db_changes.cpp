@@ -2,15 +2,15 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements "raftariumctl db changes".
-#include "cluster/archive/file_use.h"
-#include "cluster/base/byte_text.h"
-#include "cluster/base/text.h"
+#include "cluster/common/archive/file_use.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/text.h"
+#include "cluster/common/os/atomic_write.h"
+#include "cluster/control/keys/key_exporter.h"
 #include "cluster/inspect/database/member_files.h"
 #include "cluster/inspect/history/doubt_text.h"
 #include "cluster/inspect/values/change_summary.h"
-#include "cluster/keys/key_exporter.h"
-#include "cluster/os/atomic_write.h"
-#include "cluster/storage/files/posix_file_system.h"
+#include "cluster/server/storage/files/posix_file_system.h"
 #include "cluster/tools/ctl/db_command.h"
 #include "cluster/tools/ctl/doubt_printer.h"
 #include "cluster/tools/ctl/progress_line.h"

@@ -3,8 +3,8 @@
 
 #include "cluster/tools/ctl/db_command.h"
 
-#include "cluster/archive/file_use.h"
-#include "cluster/base/byte_text.h"
+#include "cluster/common/archive/file_use.h"
+#include "cluster/common/base/byte_text.h"
 #include "cluster/inspect/database/member_files.h"
 #include "cluster/inspect/history/doubt_text.h"
 #include "cluster/inspect/history/uncertain_writes.h"

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements "raftariumctl db usage".
-#include "cluster/base/byte_text.h"
-#include "cluster/base/text.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/inspect/history/usage_report.h"
 #include "cluster/tools/ctl/db_command.h"
 

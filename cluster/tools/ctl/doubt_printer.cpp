@@ -3,7 +3,7 @@
 
 #include "cluster/tools/ctl/doubt_printer.h"
 
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/byte_text.h"
 #include "cluster/inspect/history/doubt_text.h"
 #include "cluster/inspect/history/revision_doubts.h"
 #include "cluster/inspect/outcomes/wal_check.h"

@@ -4,7 +4,7 @@
 // Scripts by which a shell completes the commands and options of a program.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "cluster/tools/manual/command_tree.h"
 
 #include <string>

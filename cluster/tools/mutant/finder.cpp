@@ -3,8 +3,8 @@
 
 #include "cluster/tools/mutant/finder.h"
 
-#include "cluster/base/check_handler.h"
-#include "cluster/base/rng.h"
+#include "cluster/common/base/check_handler.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/tools/mutant/model.h"
 
 #include <algorithm>

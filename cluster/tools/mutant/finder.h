@@ -5,7 +5,7 @@
 // gives the same result.
 #pragma once
 
-#include "cluster/schedule/schedule.h"
+#include "cluster/teaching/schedule/schedule.h"
 
 #include <cstdint>
 #include <optional>

@@ -3,8 +3,8 @@
 
 #include "cluster/tools/mutant/finder_main.h"
 
-#include "cluster/base/numbers.h"
-#include "cluster/schedule/schedule_file.h"
+#include "cluster/common/base/numbers.h"
+#include "cluster/teaching/schedule/schedule_file.h"
 #include "cluster/tools/mutant/finder.h"
 #include "cluster/tools/mutant/mutant_of.h"
 

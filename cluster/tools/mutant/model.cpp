@@ -3,10 +3,10 @@
 
 #include "cluster/tools/mutant/model.h"
 
-#include "cluster/raft/conf/conf_change_codec.h"
-#include "cluster/raft/conf/conf_changer.h"
-#include "cluster/raft/raft.h"
-#include "cluster/telemetry/message.h"
+#include "cluster/common/telemetry/message.h"
+#include "cluster/server/raft/conf/conf_change_codec.h"
+#include "cluster/server/raft/conf/conf_changer.h"
+#include "cluster/server/raft/raft.h"
 
 #include <algorithm>
 #include <utility>

@@ -5,8 +5,8 @@
 // processes, but takes microseconds. Messages are held at their senders, as they are there.
 #pragma once
 
-#include "cluster/raft/raw_node.h"
-#include "cluster/schedule/schedule.h"
+#include "cluster/server/raft/raw_node.h"
+#include "cluster/teaching/schedule/schedule.h"
 #include "cluster/tools/mutant/safety_checker.h"
 
 #include <deque>

@@ -7,9 +7,9 @@
 //   raftarium-node-mutant --missing-rule=NAME FLAGS   see "raftariumctl schedule rules" and raftarium-node's flags
 //   raftarium-node-mutant find-schedule ...           see finder_main.h
 //
-// RAFTARIUM_MUTANT=N selects a seeded bug by its number (cluster/raft/mutant.h), for tests.
-#include "cluster/base/audit.h"
-#include "cluster/base/numbers.h"
+// RAFTARIUM_MUTANT=N selects a seeded bug by its number (cluster/server/raft/mutant.h), for tests.
+#include "cluster/common/base/audit.h"
+#include "cluster/common/base/numbers.h"
 #include "cluster/tools/mutant/finder_main.h"
 #include "cluster/tools/mutant/mutant_of.h"
 #include "cluster/tools/node_program.h"

@@ -1,11 +1,11 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This function maps a disabled rule to the seeded bug (cluster/raft/mutant.h) that implements it.
+// This function maps a disabled rule to the seeded bug (cluster/server/raft/mutant.h) that implements it.
 #pragma once
 
-#include "cluster/raft/mutant.h"
-#include "cluster/schedule/missing_rule.h"
+#include "cluster/server/raft/mutant.h"
+#include "cluster/teaching/schedule/missing_rule.h"
 
 namespace raftarium::tools {
 

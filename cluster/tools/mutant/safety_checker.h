@@ -6,7 +6,7 @@
 #pragma once
 
 #include "cluster/observe/checks/violation.h"
-#include "cluster/raft/raft.h"
+#include "cluster/server/raft/raft.h"
 
 #include <array>
 #include <map>

@@ -3,9 +3,9 @@
 
 #include "gui/app/content/cluster_link.h"
 
-#include "cluster/archive/file_use.h"
-#include "cluster/base/clock.h"
-#include "cluster/client/etcd_client.h"
+#include "cluster/common/archive/file_use.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/control/etcd_program.h"
 #include "cluster/control/join/join.h"
 #include "cluster/control/join/learner_checks.h"

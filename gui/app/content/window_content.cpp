@@ -3,7 +3,7 @@
 
 #include "gui/app/content/window_content.h"
 
-#include "cluster/base/check.h"
+#include "cluster/common/base/check.h"
 
 namespace raftarium::gui {
 

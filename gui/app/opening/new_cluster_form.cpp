@@ -3,7 +3,7 @@
 
 #include "gui/app/opening/new_cluster_form.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/etcd_program.h"
 #include "cluster/control/given/log_notation.h"

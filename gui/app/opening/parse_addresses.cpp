@@ -3,7 +3,7 @@
 
 #include "gui/app/opening/parse_addresses.h"
 
-#include "cluster/base/url.h"
+#include "cluster/common/base/url.h"
 
 #include <QRegularExpression>
 #include <QStringList>

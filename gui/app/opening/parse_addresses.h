@@ -5,7 +5,7 @@
 // Addresses may be separated by spaces, commas or newlines, or given as etcdctl's endpoints setting.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <QString>
 

@@ -3,9 +3,9 @@
 
 #include "gui/app/startup/application.h"
 
-#include "cluster/base/clock.h"
-#include "cluster/base/url.h"
-#include "cluster/laboratory/find_schedule.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/base/url.h"
+#include "cluster/teaching/laboratory/find_schedule.h"
 #include "gui/app/opening/parse_addresses.h"
 #include "gui/kit/theme/theme.h"
 #include "gui/session/models/platform.h"

@@ -4,7 +4,7 @@
 // The command line of the app.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "gui/app/startup/remote_options.h"
 #include "gui/app/web/browser_options.h"
 

@@ -3,7 +3,7 @@
 
 #include "gui/app/startup/quit_signals.h"
 
-#include "cluster/base/check.h"
+#include "cluster/common/base/check.h"
 
 #include <QCoreApplication>
 #include <QSocketNotifier>

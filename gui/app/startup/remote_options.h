@@ -4,8 +4,8 @@
 // This file parses the command-line options that name a running cluster: --connect, --join and their credentials.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/client/credentials.h"
+#include "cluster/common/base/result.h"
+#include "cluster/control/client/credentials.h"
 #include "cluster/control/spec/tls_files.h"
 
 #include <QString>

@@ -4,7 +4,7 @@
 // These functions prepare --browser before the QGuiApplication exists, because Qt connects to its display at once.
 #pragma once
 
-#include "cluster/vnc/virtual_display.h"
+#include "cluster/web/vnc/virtual_display.h"
 
 #include <QString>
 

@@ -4,7 +4,7 @@
 // BrowserOptions holds --browser and the options that go with it.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <QString>
 

@@ -3,7 +3,7 @@
 
 #include "gui/app/web/browser_tab.h"
 
-#include "cluster/classroom/local_addresses.h"
+#include "cluster/web/classroom/local_addresses.h"
 #include "gui/app/commands/key_places.h"
 #include "gui/app/startup/picture_run.h"
 #include "gui/app/web/browser_display.h"

@@ -5,8 +5,8 @@
 // and exchanges what VNC cannot carry with the page (resources/web): the scale, text, the title and the cursor.
 #pragma once
 
-#include "cluster/vnc/gateway.h"
-#include "cluster/vnc/virtual_display.h"
+#include "cluster/web/vnc/gateway.h"
+#include "cluster/web/vnc/virtual_display.h"
 #include "gui/app/web/browser_options.h"
 
 #include <QJsonObject>

@@ -6,7 +6,7 @@
 // that the whole process took, they do.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <QObject>
 #include <QQuickWindow>

@@ -4,7 +4,7 @@
 // The main window on a session, and pictures of it.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "gui/app/commands/key_places.h"
 #include "gui/app/content/cluster_opener.h"
 #include "gui/app/content/window_content.h"

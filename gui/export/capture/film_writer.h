@@ -5,7 +5,7 @@
 // show, or as a film where ffmpeg is installed. GUI thread; a film is encoded by ffmpeg's own process.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <QImage>
 #include <QString>

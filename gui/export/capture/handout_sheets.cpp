@@ -3,7 +3,7 @@
 
 #include "gui/export/capture/handout_sheets.h"
 
-#include "cluster/page/sections.h"
+#include "cluster/web/page/sections.h"
 #include "gui/kit/theme/theme.h"
 
 #include <QFontMetrics>

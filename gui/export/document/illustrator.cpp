@@ -4,7 +4,7 @@
 #include "gui/export/document/illustrator.h"
 
 #include "cluster/observe/trace/ring_looks.h"
-#include "cluster/page/document_html.h"
+#include "cluster/web/page/document_html.h"
 #include "gui/export/document/shape_svg.h"
 #include "gui/views/ring/flight_path.h"
 

@@ -5,8 +5,8 @@
 // session, so a picture cannot show a value that the export omits. It needs no window, and uses the current language.
 #pragma once
 
-#include "cluster/page/page.h"
-#include "cluster/page/sections.h"
+#include "cluster/web/page/page.h"
+#include "cluster/web/page/sections.h"
 #include "gui/export/page/player/scene.h"
 
 #include <string>

@@ -3,7 +3,7 @@
 
 #include "gui/export/document/shape_svg.h"
 
-#include "cluster/page/document_html.h"
+#include "cluster/web/page/document_html.h"
 #include "gui/kit/canvas/view_metrics.h"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Classes for protocol messages that read themselves with base::FieldReader, and need no protobuf library.
 
-They have the accessors of protoc's C++ classes as far as cluster/telemetry and cluster/observe use them, so that both
+They have the accessors of protoc's C++ classes as far as cluster/common/telemetry and cluster/observe use them, so that both
 compile unchanged for the browser. They cannot be written out.
 
 Usage: plain_messages.py OUTPUT_FOLDER DESCRIPTOR_SET   (protoc --include_imports --descriptor_set_out=DESCRIPTOR_SET ...)

@@ -3,8 +3,8 @@
 
 #include "gui/kit/canvas/landmarks.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/telemetry/operation_text.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/telemetry/operation_text.h"
 
 #include <algorithm>
 #include <array>

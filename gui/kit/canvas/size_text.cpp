@@ -3,7 +3,7 @@
 
 #include "gui/kit/canvas/size_text.h"
 
-#include "cluster/base/binary_size.h"
+#include "cluster/common/base/binary_size.h"
 
 #include <QCoreApplication>
 

@@ -3,7 +3,7 @@
 
 #include "gui/kit/canvas/view_metrics.h"
 
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/byte_text.h"
 
 #include <algorithm>
 #include <cmath>

@@ -4,7 +4,7 @@
 // One member as the pictures draw it, for lists and headings: as large as the item.
 #pragma once
 
-#include "cluster/telemetry/causes.h"
+#include "cluster/common/telemetry/causes.h"
 #include "gui/kit/theme/shape_item.h"
 
 #include <QString>

@@ -3,7 +3,7 @@
 
 #include "gui/panels/console/console_model.h"
 
-#include "cluster/clock/paused_warning.h"
+#include "cluster/common/clock/paused_warning.h"
 #include "cluster/control/action/command_text.h"
 #include "gui/session/models/platform.h"
 #include "gui/session/models/text/correction.h"

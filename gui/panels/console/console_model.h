@@ -7,7 +7,7 @@
 // typed is input only for a command that reads it. Lives on the GUI thread, and never waits.
 #pragma once
 
-#include "cluster/client/receipt.h"
+#include "cluster/control/client/receipt.h"
 #include "gui/panels/console/command_tree.h"
 #include "gui/panels/console/console_input.h"
 #include "gui/panels/console/console_text.h"

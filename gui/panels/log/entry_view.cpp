@@ -3,9 +3,9 @@
 
 #include "gui/panels/log/entry_view.h"
 
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/causes/why.h"
 #include "cluster/observe/entry_fate.h"
-#include "cluster/telemetry/operation_text.h"
 #include "gui/session/models/node_knowledge.h"
 #include "gui/session/models/text/say.h"
 #include "gui/session/widgets/with_names.h"

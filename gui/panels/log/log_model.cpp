@@ -3,7 +3,7 @@
 
 #include "gui/panels/log/log_model.h"
 
-#include "cluster/telemetry/operation_text.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "gui/session/models/node_knowledge.h"
 #include "gui/session/widgets/with_names.h"
 

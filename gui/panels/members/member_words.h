@@ -4,7 +4,7 @@
 // Sentences about changes of members.
 #pragma once
 
-#include "cluster/base/api_error.h"
+#include "cluster/common/base/api_error.h"
 #include "cluster/control/action/action.h"
 #include "gui/panels/members/member_rows.h"
 #include "gui/panels/members/membership.h"

@@ -3,7 +3,7 @@
 
 #include "gui/panels/members/members_view.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "gui/kit/canvas/size_text.h"
 #include "gui/panels/members/member_words.h"
 #include "gui/panels/node/node_facts.h"

@@ -3,7 +3,7 @@
 
 #include "gui/panels/members/promotion.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "gui/panels/members/membership.h"
 #include "gui/session/models/text/time_text.h"
 

@@ -3,8 +3,8 @@
 
 #include "gui/panels/node/process_figures.h"
 
+#include "cluster/common/os/process_stat.h"
 #include "cluster/control/spec/paths.h"
-#include "cluster/os/process_stat.h"
 
 #include <QFile>
 

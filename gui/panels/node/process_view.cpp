@@ -3,7 +3,7 @@
 
 #include "gui/panels/node/process_view.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/control/action/command_text.h"
 #include "cluster/control/spec/paths.h"
 #include "gui/kit/canvas/size_text.h"

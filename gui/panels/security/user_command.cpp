@@ -3,9 +3,9 @@
 
 #include "gui/panels/security/user_command.h"
 
-#include "cluster/base/api_error.h"
-#include "cluster/client/etcd_client.h"
+#include "cluster/common/base/api_error.h"
 #include "cluster/control/action/command_text.h"
+#include "cluster/control/client/etcd_client.h"
 
 #include <algorithm>
 

@@ -5,7 +5,7 @@
 // etcdctl commands.
 #pragma once
 
-#include "cluster/client/users_client.h"
+#include "cluster/control/client/users_client.h"
 
 #include <string>
 #include <vector>

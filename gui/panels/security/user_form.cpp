@@ -3,7 +3,7 @@
 
 #include "gui/panels/security/user_form.h"
 
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/etcd_client.h"
 #include "gui/session/models/text/say.h"
 
 #include <QStringList>

@@ -3,8 +3,8 @@
 
 #include "gui/panels/security/users_view.h"
 
-#include "cluster/base/api_error.h"
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/base/byte_text.h"
 #include "cluster/control/spec/login.h"
 #include "gui/session/models/node_knowledge.h"
 #include "gui/session/models/text/say.h"

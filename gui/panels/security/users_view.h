@@ -7,7 +7,7 @@
 // On a remote cluster they are read only on request, and only after writes are allowed.
 #pragma once
 
-#include "cluster/client/users_client.h"
+#include "cluster/control/client/users_client.h"
 #include "gui/panels/security/user_rows.h"
 #include "gui/session/models/latest_task.h"
 #include "gui/session/models/row_model.h"

@@ -3,7 +3,7 @@
 
 #include "gui/panels/storage/key_rows_view.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/observe/members_revision.h"
 #include "cluster/observe/store_events.h"
 #include "gui/session/models/on_pool.h"

@@ -6,7 +6,7 @@
 // long as the store has it.
 #pragma once
 
-#include "cluster/client/store_reader.h"
+#include "cluster/control/client/store_reader.h"
 #include "gui/panels/storage/storage_rows.h"
 #include "gui/session/widgets/playhead_follower.h"
 

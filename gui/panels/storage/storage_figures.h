@@ -4,7 +4,7 @@
 // What a store's file holds, as one bar, and what the bar becomes by a compaction and by a defragmentation. Pure.
 #pragma once
 
-#include "cluster/client/store_reader.h"
+#include "cluster/control/client/store_reader.h"
 #include "gui/kit/canvas/size_text.h"
 
 #include <QString>

@@ -3,8 +3,8 @@
 
 #include "gui/panels/storage/store_poll.h"
 
-#include "cluster/client/denial.h"
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/denial.h"
+#include "cluster/control/client/etcd_client.h"
 #include "gui/panels/status_reader.h"
 #include "gui/session/models/node_knowledge.h"
 #include "gui/session/models/on_pool.h"

@@ -5,8 +5,8 @@
 // Lives on the GUI thread.
 #pragma once
 
-#include "cluster/client/etcd_types.h"
-#include "cluster/client/store_reader.h"
+#include "cluster/control/client/etcd_types.h"
+#include "cluster/control/client/store_reader.h"
 #include "gui/session/models/roster.h"
 
 #include <functional>

@@ -3,8 +3,8 @@
 
 #include "gui/panels/watches/lease_poll.h"
 
-#include "cluster/base/api_error.h"
-#include "cluster/client/denial.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/control/client/denial.h"
 #include "gui/session/models/node_knowledge.h"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 // pollLeases() reads leases through etcd's API with a bounded number of requests. None of them adds a Raft entry.
 #pragma once
 
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/etcd_client.h"
 
 #include <cstdint>
 #include <map>

@@ -3,8 +3,8 @@
 
 #include "gui/panels/watches/lease_view.h"
 
-#include "cluster/base/lease_id.h"
-#include "cluster/client/denial.h"
+#include "cluster/common/base/lease_id.h"
+#include "cluster/control/client/denial.h"
 #include "cluster/observe/store_events.h"
 #include "gui/session/models/node_knowledge.h"
 #include "gui/session/models/text/byte_text.h"

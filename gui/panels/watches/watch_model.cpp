@@ -3,8 +3,8 @@
 
 #include "gui/panels/watches/watch_model.h"
 
-#include "cluster/base/clock.h"
-#include "cluster/telemetry/secret_key.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/telemetry/secret_key.h"
 #include "gui/session/models/app_watch_id.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"

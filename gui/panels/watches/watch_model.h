@@ -4,7 +4,7 @@
 // The watches that a person has made here, and the events that they have delivered, the newest first.
 #pragma once
 
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/etcd_client.h"
 #include "cluster/observe/store_events.h"
 #include "gui/session/models/cluster_api.h"
 #include "gui/session/models/control/command_queue.h"

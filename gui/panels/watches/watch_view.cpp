@@ -3,7 +3,7 @@
 
 #include "gui/panels/watches/watch_view.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/observe/storage/storage_names.h"
 #include "cluster/observe/storage/watch_model.h"
 #include "gui/session/models/app_watch_id.h"

@@ -3,7 +3,7 @@
 
 #include "gui/session/files/path_kind.h"
 
-#include "cluster/archive/file_kind.h"
+#include "cluster/common/archive/file_kind.h"
 #include "gui/session/models/text/typed_path.h"
 
 #include <QDir>

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// The ids of the watches that the app makes (cluster/telemetry/app_watch.h).
+// The ids of the watches that the app makes (cluster/common/telemetry/app_watch.h).
 #pragma once
 
-#include "cluster/telemetry/app_watch.h"
+#include "cluster/common/telemetry/app_watch.h"
 
 #include <atomic>
 #include <cstdint>

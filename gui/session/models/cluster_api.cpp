@@ -3,7 +3,7 @@
 
 #include "gui/session/models/cluster_api.h"
 
-#include "cluster/telemetry/app_watch.h"
+#include "cluster/common/telemetry/app_watch.h"
 #include "gui/session/models/app_watch_id.h"
 #include "gui/session/models/on_pool.h"
 

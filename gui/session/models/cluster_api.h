@@ -6,7 +6,7 @@
 // back on the GUI thread.
 #pragma once
 
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/etcd_client.h"
 
 #include <QObject>
 #include <QPointer>

@@ -3,7 +3,7 @@
 
 #include "gui/session/models/event_queue.h"
 
-#include "cluster/telemetry/sampling.h"
+#include "cluster/common/telemetry/sampling.h"
 
 #include <algorithm>
 #include <iterator>

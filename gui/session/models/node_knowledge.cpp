@@ -3,7 +3,7 @@
 
 #include "gui/session/models/node_knowledge.h"
 
-#include "cluster/base/api_error.h"
+#include "cluster/common/base/api_error.h"
 
 #include <algorithm>
 

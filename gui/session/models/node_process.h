@@ -4,7 +4,7 @@
 // NodeProcess makes the state of a node's process available to QML as an enum, for example NodeProcess.Running.
 #pragma once
 
-#include "cluster/telemetry/causes.h"
+#include "cluster/common/telemetry/causes.h"
 
 #include <QObject>
 #include <QtQml/qqmlregistration.h>

@@ -3,7 +3,7 @@
 
 #include "gui/session/models/offline_paths.h"
 
-#include "cluster/archive/file_use.h"
+#include "cluster/common/archive/file_use.h"
 #include "cluster/inspect/database/member_files.h"
 #include "cluster/inspect/wal/local_files.h"
 #include "cluster/inspect/wal/wal_files.h"

@@ -5,7 +5,7 @@
 // can open.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <QStringList>
 

@@ -3,7 +3,7 @@
 
 #include "gui/session/models/offline_source.h"
 
-#include "cluster/archive/file_kind.h"
+#include "cluster/common/archive/file_kind.h"
 #include "cluster/inspect/database/member_files.h"
 #include "cluster/inspect/wal/local_files.h"
 #include "cluster/inspect/wal/wal_files.h"

@@ -3,7 +3,7 @@
 
 #include "gui/session/models/session.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/observe/leadership.h"
 #include "cluster/observe/members_revision.h"
 #include "gui/session/models/api_endpoints.h"

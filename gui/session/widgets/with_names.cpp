@@ -3,7 +3,7 @@
 
 #include "gui/session/widgets/with_names.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 
 namespace raftarium::gui {
 

@@ -3,9 +3,9 @@
 
 #include "gui/teaching/browser/course_catalog.h"
 
-#include "cluster/course/built_in.h"
-#include "cluster/course/search.h"
-#include "cluster/lesson/lesson_file.h"
+#include "cluster/teaching/course/built_in.h"
+#include "cluster/teaching/course/search.h"
+#include "cluster/teaching/lesson/lesson_file.h"
 #include "gui/session/models/text/say.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "gui/teaching/browser/course_thumbnail.h"
 
-#include "cluster/course/course_file.h"
+#include "cluster/teaching/course/course_file.h"
 #include "gui/kit/glyphs/entry_cell.h"
 #include "gui/kit/glyphs/log_marks.h"
 #include "gui/kit/glyphs/node_disc.h"

@@ -3,8 +3,8 @@
 
 #include "gui/teaching/exercises/exercise_rows.h"
 
-#include "cluster/exercise/exercise_file.h"
-#include "cluster/exercise/grader.h"
+#include "cluster/teaching/exercise/exercise_file.h"
+#include "cluster/teaching/exercise/grader.h"
 #include "gui/session/models/text/language.h"
 
 namespace raftarium::gui {

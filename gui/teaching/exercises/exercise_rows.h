@@ -4,7 +4,7 @@
 // These are the rows that both the student's task panel and the teacher's grade book show.
 #pragma once
 
-#include "cluster/base/localized_text.h"
+#include "cluster/common/base/localized_text.h"
 
 #include <QList>
 #include <QObject>

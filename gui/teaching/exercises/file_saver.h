@@ -5,7 +5,7 @@
 // agreed, and a failed save leaves the existing file unchanged.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 #include "gui/session/models/latest_task.h"
 
 #include <QObject>

@@ -3,10 +3,10 @@
 
 #include "gui/teaching/guide/cluster_acts.h"
 
+#include "cluster/common/telemetry/hanging_disk.h"
 #include "cluster/control/action/timer_actions.h"
 #include "cluster/control/why_not.h"
 #include "cluster/observe/link_faults.h"
-#include "cluster/telemetry/hanging_disk.h"
 
 #include <algorithm>
 #include <limits>

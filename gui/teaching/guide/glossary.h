@@ -4,7 +4,7 @@
 // The glossary in the app's language: what a search finds, and the terms that a text on the screen uses. GUI thread.
 #pragma once
 
-#include "cluster/lesson/glossary.h"
+#include "cluster/teaching/lesson/glossary.h"
 
 #include <QObject>
 #include <QString>

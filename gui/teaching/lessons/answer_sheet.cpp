@@ -3,7 +3,7 @@
 
 #include "gui/teaching/lessons/answer_sheet.h"
 
-#include "cluster/lesson/pick.h"
+#include "cluster/teaching/lesson/pick.h"
 #include "gui/session/models/text/typed_path.h"
 
 #include <QCoreApplication>

@@ -4,8 +4,8 @@
 // These functions write a lesson's answer sheet: each prediction, the correct answer and the votes of the class.
 #pragma once
 
-#include "cluster/base/result.h"
-#include "cluster/lesson/run.h"
+#include "cluster/common/base/result.h"
+#include "cluster/teaching/lesson/run.h"
 
 #include <QDateTime>
 #include <QString>

@@ -4,7 +4,7 @@
 // CaptionHistory holds the captions that a lesson has shown, and tracks which one is on screen when the user goes back.
 #pragma once
 
-#include "cluster/lesson/run.h"
+#include "cluster/teaching/lesson/run.h"
 
 #include <QStringList>
 

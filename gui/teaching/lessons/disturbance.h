@@ -4,7 +4,7 @@
 // This function words a change that the user has made to a lesson's cluster.
 #pragma once
 
-#include "cluster/lesson/action_kinds.h"
+#include "cluster/teaching/lesson/action_kinds.h"
 
 namespace raftarium::gui {
 

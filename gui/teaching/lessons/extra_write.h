@@ -5,7 +5,7 @@
 // revisions and values, so they may be wrong from then on.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/observe/event.h"
 
 #include <optional>

@@ -3,7 +3,7 @@
 
 #include "gui/teaching/lessons/lesson_catalog.h"
 
-#include "cluster/lesson/library.h"
+#include "cluster/teaching/lesson/library.h"
 #include "gui/teaching/lessons/lesson_text.h"
 
 #include <algorithm>

@@ -3,10 +3,10 @@
 
 #include "gui/teaching/lessons/lesson_player.h"
 
-#include "cluster/lesson/directed_task.h"
-#include "cluster/lesson/etcd_support.h"
-#include "cluster/lesson/library.h"
-#include "cluster/lesson/pick.h"
+#include "cluster/teaching/lesson/directed_task.h"
+#include "cluster/teaching/lesson/etcd_support.h"
+#include "cluster/teaching/lesson/library.h"
+#include "cluster/teaching/lesson/pick.h"
 #include "gui/session/models/text/say.h"
 #include "gui/teaching/lessons/disturbance.h"
 #include "gui/teaching/lessons/lesson_text.h"

@@ -10,7 +10,7 @@
 // leads to Failed. Back leads to Reviewing, while the lesson itself stays where it is.
 #pragma once
 
-#include "cluster/lesson/caption_log.h"
+#include "cluster/teaching/lesson/caption_log.h"
 #include "gui/session/models/looks.h"
 #include "gui/session/models/session.h"
 #include "gui/teaching/lessons/caption_history.h"

@@ -5,7 +5,7 @@
 // A stored value that cannot be read is ignored. It is used on the GUI thread.
 #pragma once
 
-#include "cluster/lesson/progress.h"
+#include "cluster/teaching/lesson/progress.h"
 
 #include <QSettings>
 #include <QString>

@@ -5,7 +5,7 @@
 // the first leader, and replays earlier steps when a lesson is resumed. It is used on the GUI thread.
 #pragma once
 
-#include "cluster/lesson/run.h"
+#include "cluster/teaching/lesson/run.h"
 
 #include <QObject>
 #include <QThreadPool>

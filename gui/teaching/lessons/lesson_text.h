@@ -4,7 +4,7 @@
 // These functions prepare a lesson's texts for display.
 #pragma once
 
-#include "cluster/lesson/run.h"
+#include "cluster/teaching/lesson/run.h"
 
 #include <QString>
 

@@ -3,7 +3,7 @@
 
 #include "gui/teaching/lessons/lesson_view.h"
 
-#include "cluster/schedule/library.h"
+#include "cluster/teaching/schedule/library.h"
 
 #include <algorithm>
 #include <map>

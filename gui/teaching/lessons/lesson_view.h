@@ -4,7 +4,7 @@
 // LessonView applies the "show" part of a lesson's steps to the session: the view, its options and the selection.
 #pragma once
 
-#include "cluster/lesson/run.h"
+#include "cluster/teaching/lesson/run.h"
 #include "gui/session/models/looks.h"
 #include "gui/session/models/session.h"
 

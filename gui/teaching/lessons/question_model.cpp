@@ -3,7 +3,7 @@
 
 #include "gui/teaching/lessons/question_model.h"
 
-#include "cluster/lesson/pick.h"
+#include "cluster/teaching/lesson/pick.h"
 #include "gui/session/models/text/say.h"
 #include "gui/teaching/lessons/answer_sheet.h"
 #include "gui/teaching/lessons/lesson_text.h"

@@ -5,7 +5,7 @@
 // votes. It is used on the GUI thread.
 #pragma once
 
-#include "cluster/lesson/run.h"
+#include "cluster/teaching/lesson/run.h"
 #include "gui/session/models/row_model.h"
 #include "gui/teaching/lessons/lesson_rows.h"
 
@@ -72,7 +72,7 @@ public:
 
     Q_INVOKABLE bool isPickable(int choice) const { return choices().at(static_cast<std::size_t>(choice)).pickable; }
     Q_INVOKABLE void choose(int choice);
-    Q_INVOKABLE void pickValue(const QString& value);  // see cluster/lesson/pick.h
+    Q_INVOKABLE void pickValue(const QString& value);  // see cluster/teaching/lesson/pick.h
     Q_INVOKABLE void setVotes(int choice, bool afterDiscussion, int votes);
     // If nothing is chosen, chooses what most of the class voted for. Returns whether the question now has an answer.
     bool settleAnswer();

@@ -4,7 +4,7 @@
 #include "gui/teaching/lessons/upcoming_text.h"
 
 #include "cluster/control/action/timer_actions.h"
-#include "cluster/lesson/placeholders.h"
+#include "cluster/teaching/lesson/placeholders.h"
 #include "gui/teaching/lessons/lesson_text.h"
 
 #include <algorithm>

@@ -4,7 +4,7 @@
 // This function previews a lesson's next text for the presenter.
 #pragma once
 
-#include "cluster/lesson/run.h"
+#include "cluster/teaching/lesson/run.h"
 #include "gui/teaching/lessons/lesson_rows.h"
 
 #include <string_view>

@@ -3,14 +3,14 @@
 
 #include "gui/views/clients/client_text.h"
 
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/telemetry/compare_failed.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/keys_text.h"
 #include "cluster/observe/leadership.h"
 #include "cluster/observe/link_faults.h"
 #include "cluster/observe/lock_holders.h"
-#include "cluster/telemetry/compare_failed.h"
-#include "cluster/telemetry/operation_text.h"
 
 #include <QCoreApplication>
 #include <QStringList>

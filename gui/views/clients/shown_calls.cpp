@@ -3,10 +3,10 @@
 
 #include "gui/views/clients/shown_calls.h"
 
-#include "cluster/base/api_error.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/telemetry/command_names.h"
 #include "cluster/observe/open_call.h"
 #include "cluster/observe/store_comparison.h"
-#include "cluster/telemetry/command_names.h"
 
 #include <map>
 

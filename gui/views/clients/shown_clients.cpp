@@ -3,8 +3,8 @@
 
 #include "gui/views/clients/shown_clients.h"
 
-#include "cluster/base/api_error.h"
-#include "cluster/base/coding.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/observe/client_watchers.h"
 #include "cluster/observe/lock_holders.h"
 #include "cluster/observe/open_call.h"

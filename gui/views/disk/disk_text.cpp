@@ -3,9 +3,9 @@
 
 #include "gui/views/disk/disk_text.h"
 
-#include "cluster/base/coding.h"
-#include "cluster/telemetry/hanging_disk.h"
-#include "cluster/telemetry/operation_text.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/telemetry/hanging_disk.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/kit/canvas/view_notice.h"
 

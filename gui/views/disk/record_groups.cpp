@@ -3,7 +3,7 @@
 
 #include "gui/views/disk/record_groups.h"
 
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/byte_text.h"
 #include "cluster/observe/storage/disk_record_bytes.h"
 #include "gui/views/disk/disk_text.h"
 

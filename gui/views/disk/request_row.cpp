@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file draws the first three steps of a write: the client's request, its log entry, and the way to the WAL.
-#include "cluster/telemetry/operation_text.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/views/disk/disk_sections.h"
 #include "gui/views/disk/disk_text.h"

@@ -3,7 +3,7 @@
 
 #include "gui/views/disk/tape_shapes.h"
 
-#include "cluster/telemetry/operation_text.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "gui/kit/glyphs/entry_cell.h"
 #include "gui/views/disk/disk_text.h"
 

@@ -3,7 +3,7 @@
 
 #include "gui/views/ring/message_text.h"
 
-#include "cluster/telemetry/operation_text.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "gui/views/ring/shown_values.h"
 
 #include <QCoreApplication>

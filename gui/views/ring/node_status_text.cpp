@@ -3,9 +3,9 @@
 
 #include "gui/views/ring/node_status_text.h"
 
+#include "cluster/common/telemetry/hanging_disk.h"
 #include "cluster/observe/leadership.h"
 #include "cluster/observe/link_faults.h"
-#include "cluster/telemetry/hanging_disk.h"
 #include "gui/kit/glyphs/node_disc.h"
 #include "gui/session/models/text/role_text.h"
 #include "gui/session/models/text/time_text.h"

@@ -3,12 +3,12 @@
 
 #include "gui/views/ring/ring_watchers.h"
 
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/telemetry/app_watch.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/client_watchers.h"
 #include "cluster/observe/keys_text.h"
 #include "cluster/observe/store_events.h"
-#include "cluster/telemetry/app_watch.h"
-#include "cluster/telemetry/operation_text.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/kit/glyphs/node_disc.h"
 #include "gui/views/clients/shown_clients.h"

@@ -3,10 +3,10 @@
 
 #include "gui/views/ring/shown_selection.h"
 
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/entry_fate.h"
 #include "cluster/observe/rules/election_chance.h"
-#include "cluster/telemetry/operation_text.h"
 #include "gui/session/models/text/say.h"
 #include "gui/views/ring/message_text.h"
 #include "gui/views/ring/shown_flight.h"

@@ -3,8 +3,8 @@
 
 #include "gui/views/ring/shown_values.h"
 
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/keys_text.h"
-#include "cluster/telemetry/operation_text.h"
 
 #include <QCoreApplication>
 

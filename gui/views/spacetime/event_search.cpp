@@ -3,8 +3,8 @@
 
 #include "gui/views/spacetime/event_search.h"
 
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/feed/message_names.h"
-#include "cluster/telemetry/operation_text.h"
 #include "gui/session/models/text/say.h"
 
 #include <algorithm>

@@ -3,7 +3,7 @@
 
 #include "gui/views/spacetime/scene.h"
 
-#include "cluster/telemetry/operation_text.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "gui/kit/glyphs/node_knowledge.h"
 
 #include <algorithm>

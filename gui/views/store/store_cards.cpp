@@ -3,9 +3,9 @@
 
 #include "gui/views/store/store_cards.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
+#include "cluster/common/telemetry/compare_failed.h"
 #include "cluster/observe/compare_text.h"
-#include "cluster/telemetry/compare_failed.h"
 #include "gui/kit/canvas/card_layout.h"
 #include "gui/views/store/store_text.h"
 

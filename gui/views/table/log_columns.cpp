@@ -3,7 +3,7 @@
 
 #include "gui/views/table/log_columns.h"
 
-#include "cluster/base/check.h"
+#include "cluster/common/base/check.h"
 #include "cluster/observe/placeholder_write.h"
 #include "gui/kit/canvas/short_names.h"
 #include "gui/kit/canvas/view_metrics.h"

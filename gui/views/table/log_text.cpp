@@ -3,10 +3,10 @@
 
 #include "gui/views/table/log_text.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/conditional_put.h"
 #include "cluster/observe/keys_text.h"
-#include "cluster/telemetry/operation_text.h"
 #include "gui/kit/canvas/log_position.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/kit/glyphs/node_disc.h"

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file decides which watchers get a lane, and which step of its recent moves each lane shows.
+#include "cluster/common/telemetry/app_watch.h"
 #include "cluster/observe/store_events.h"
-#include "cluster/telemetry/app_watch.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/views/watch/watch_scene.h"
 

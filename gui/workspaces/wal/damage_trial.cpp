@@ -3,7 +3,7 @@
 
 #include "gui/workspaces/wal/damage_trial.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/control/supervisor/trial_start.h"
 #include "cluster/inspect/listing/wal_tree.h"
 #include "cluster/inspect/wal/local_files.h"

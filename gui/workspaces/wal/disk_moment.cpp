@@ -3,7 +3,7 @@
 
 #include "gui/workspaces/wal/disk_moment.h"
 
-#include "cluster/telemetry/operation_text.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "gui/session/models/text/time_text.h"
 #include "gui/session/widgets/with_names.h"
 

@@ -3,8 +3,8 @@
 
 #include "gui/workspaces/wal/record_bytes.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/listing/wal_bits.h"
 #include "cluster/inspect/wal/local_files.h"
 #include "gui/session/models/text/say.h"

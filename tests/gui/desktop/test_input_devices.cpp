@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests use the app with fingers, a touchpad, the keyboard alone and a screen reader's tree.
-#include "tests/exercise/released_recordings.h"
 #include "tests/gui/modes/mode_user.h"
 #include "tests/runner/test_class.h"
+#include "tests/teaching/exercise/released_recordings.h"
 
 #include <QAccessible>
 #include <QSignalSpy>

@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests press commands in the real window without any gaps, and check that the cluster gets each one, in order.
-#include "cluster/base/rng.h"
-#include "cluster/client/users_client.h"
+#include "cluster/common/base/rng.h"
 #include "cluster/control/action/command_text.h"
+#include "cluster/control/client/users_client.h"
 #include "cluster/control/spec/temporary_marker.h"
 #include "gui/panels/console/console_model.h"
 #include "gui/panels/watches/watch_model.h"

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This test kills the app or a supervisor at a random moment, and checks what the next start finds.
-#include "cluster/base/rng.h"
-#include "cluster/client/etcd_client.h"
+#include "cluster/common/base/rng.h"
+#include "cluster/control/client/etcd_client.h"
 #include "tests/gui/modes/mode_user.h"
 #include "tests/runner/test_class.h"
 

@@ -3,9 +3,9 @@
 
 // This test walks through the window's commands and modes at random. RAFTARIUM_MOVES sets the number of moves, and
 // RAFTARIUM_SEED the first seed. Each seed starts a new app.
-#include "tests/exercise/released_recordings.h"
 #include "tests/gui/modes/wanderer.h"
 #include "tests/runner/test_class.h"
+#include "tests/teaching/exercise/released_recordings.h"
 
 #include <csignal>
 #include <malloc.h>

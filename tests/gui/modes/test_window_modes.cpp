@@ -3,9 +3,9 @@
 
 // These tests follow particular ways between the window's modes. test_wander.cpp tries the others.
 #include "gui/teaching/browser/course_catalog.h"
-#include "tests/exercise/released_recordings.h"
 #include "tests/gui/modes/mode_user.h"
 #include "tests/runner/test_class.h"
+#include "tests/teaching/exercise/released_recordings.h"
 
 #include <QSignalSpy>
 

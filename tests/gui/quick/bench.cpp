@@ -3,7 +3,7 @@
 
 #include "tests/gui/quick/bench.h"
 
-#include "cluster/base/clock.h"
+#include "cluster/common/base/clock.h"
 #include "cluster/observe/store_comparison.h"
 #include "gui/kit/theme/shape_item.h"
 #include "gui/session/models/text/say.h"

@@ -2,12 +2,12 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This test runs a real node and compares the Disk view's model with the WAL on disk and with what a restart does.
+#include "cluster/common/telemetry/hanging_disk.h"
 #include "cluster/control/feed/event_order.h"
 #include "cluster/control/feed/live_feed.h"
 #include "cluster/inspect/wal/local_files.h"
 #include "cluster/inspect/wal/wal_files.h"
 #include "cluster/observe/storage/disk_verdict.h"
-#include "cluster/telemetry/hanging_disk.h"
 #include "tests/e2e/cluster_fixture.h"
 #include "tests/runner/test_class.h"
 

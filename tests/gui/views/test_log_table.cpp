@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests draw generated clusters, and check the log table and the waiting messages as a user sees them.
-#include "cluster/telemetry/old_summaries.h"
+#include "cluster/common/telemetry/old_summaries.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/session/models/text/language.h"
 #include "gui/views/logs/logs_view.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check the clients' cards in the ring view, which replays and handouts use too.
-#include "cluster/telemetry/old_summaries.h"
+#include "cluster/common/telemetry/old_summaries.h"
 #include "gui/views/ring/ring_scene.h"
 #include "gui/views/ring/ring_view.h"
 #include "gui/views/ring/stage_layout.h"

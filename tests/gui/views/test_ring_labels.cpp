@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check the ring's ballots, quorum meters and clients.
-#include "cluster/telemetry/old_summaries.h"
+#include "cluster/common/telemetry/old_summaries.h"
 #include "gui/kit/canvas/view_metrics.h"
 #include "gui/views/ring/ring_scene.h"
 #include "gui/views/ring/ring_view.h"

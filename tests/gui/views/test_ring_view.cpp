@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check the Ring view, mainly its watching clients and their events.
-#include "cluster/telemetry/app_watch.h"
+#include "cluster/common/telemetry/app_watch.h"
 #include "gui/views/ring/ring_scene.h"
 #include "gui/views/ring/ring_view.h"
 #include "tests/gui/views/drawn_view.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check what the comparison of two runs finds, and how it is drawn.
-#include "cluster/telemetry/old_summaries.h"
+#include "cluster/common/telemetry/old_summaries.h"
 #include "gui/views/compare/draw_comparison.h"
 #include "gui/views/compare/run_comparison.h"
 #include "tests/gui/layout/text_boxes.h"

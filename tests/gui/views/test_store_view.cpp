@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
+#include "cluster/common/telemetry/compare_failed.h"
 #include "cluster/observe/view_names.h"
-#include "cluster/telemetry/compare_failed.h"
 #include "gui/session/models/text/language.h"
 #include "gui/views/store/store_view.h"
 #include "tests/gui/views/drawn_view.h"

@@ -2,9 +2,9 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This test compares the Store view and its model with `get --rev` on a real node.
-#include "cluster/client/etcd_client.h"
-#include "cluster/client/txn.h"
-#include "cluster/lesson/observed_cluster.h"
+#include "cluster/control/client/etcd_client.h"
+#include "cluster/control/client/txn.h"
+#include "cluster/teaching/lesson/observed_cluster.h"
 #include "gui/views/store/store_content.h"
 #include "gui/views/store/store_view.h"
 #include "tests/control/patience.h"

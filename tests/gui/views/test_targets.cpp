@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check that the views show what a caption points at, and report what they cannot show.
-#include "cluster/telemetry/operation_text.h"
+#include "cluster/common/telemetry/operation_text.h"
 #include "gui/views/host/view_registry.h"
 #include "gui/views/ring/shown_objects.h"
 #include "tests/gui/views/synthetic_scene.h"

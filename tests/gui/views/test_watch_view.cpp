@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests draw the Watch view for the steps of the watch lesson, for a busy node and for random scenes.
-#include "cluster/base/rng.h"
-#include "cluster/telemetry/app_watch.h"
+#include "cluster/common/base/rng.h"
+#include "cluster/common/telemetry/app_watch.h"
 #include "gui/session/models/text/language.h"
 #include "gui/views/watch/watch_view.h"
 #include "tests/gui/views/drawn_view.h"

@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file implements the Session queries that return JSON.
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/observe/causes/put_trail.h"
 #include "cluster/observe/causes/why.h"
 #include "cluster/observe/feed/sentences.h"

@@ -3,8 +3,8 @@
 
 #include "gui/export/page/player/scene.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
 #include "gui/export/page/player/json.h"
 #include "gui/kit/canvas/view_shapes.h"
 #include "gui/views/host/view_registry.h"

@@ -5,7 +5,7 @@
 // first event.
 #pragma once
 
-#include "cluster/base/text.h"
+#include "cluster/common/base/text.h"
 #include "cluster/observe/auto_speed.h"
 #include "cluster/observe/caption/caption_finder.h"
 #include "cluster/observe/causes/why.h"

@@ -3,7 +3,7 @@
 
 #include "gui/session/models/control/command_queue.h"
 
-#include "cluster/base/check.h"
+#include "cluster/common/base/check.h"
 
 #include <QCoreApplication>
 #include <QThread>

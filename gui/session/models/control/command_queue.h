@@ -6,8 +6,8 @@
 // queue is used on the GUI thread, and only clear() and the destructor wait.
 #pragma once
 
-#include "cluster/client/receipt.h"
-#include "cluster/clock/cluster_clock.h"
+#include "cluster/common/clock/cluster_clock.h"
+#include "cluster/control/client/receipt.h"
 
 #include <QObject>
 

@@ -5,7 +5,7 @@
 // the GUI thread.
 #pragma once
 
-#include "cluster/load/steered_load.h"
+#include "cluster/control/load/steered_load.h"
 #include "gui/session/models/cluster_api.h"
 #include "gui/session/models/control/command_queue.h"
 

@@ -5,7 +5,7 @@
 // a recording, and on a cluster without a clock, they move the playhead. It is used on the GUI thread.
 #pragma once
 
-#include "cluster/clock/event_horizon.h"
+#include "cluster/common/clock/event_horizon.h"
 #include "cluster/control/controller.h"
 #include "cluster/control/feed/caption_step.h"
 #include "cluster/observe/auto_speed.h"

@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Bytes as text and back (cluster/base/byte_text.h) for the models of the app.
+// Bytes as text and back (cluster/common/base/byte_text.h) for the models of the app.
 #pragma once
 
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/byte_text.h"
 
 #include <QByteArray>
 #include <QString>

@@ -4,7 +4,7 @@
 // A correction is the offer to replace a mistyped line, as CorrectionBox shows it: {reason, line}, or an empty map.
 #pragma once
 
-#include "cluster/base/typed_syntax.h"
+#include "cluster/common/base/typed_syntax.h"
 #include "gui/session/models/text/say.h"
 
 #include <QVariantMap>

@@ -3,7 +3,7 @@
 
 #include "gui/session/models/text/say.h"
 
-#include "cluster/base/han_spacing.h"
+#include "cluster/common/base/han_spacing.h"
 
 #include <QCoreApplication>
 

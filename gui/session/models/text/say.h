@@ -1,10 +1,10 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Sentences of the layers below (cluster/base/text.h) in the language of the app.
+// Sentences of the layers below (cluster/common/base/text.h) in the language of the app.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <QString>
 

@@ -5,7 +5,7 @@
 // backslash. Who wants other bytes chooses hex or base64 and writes them so.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <QByteArray>
 #include <QObject>

@@ -3,7 +3,7 @@
 
 #include "gui/session/models/time/player.h"
 
-#include "cluster/clock/clock_file.h"
+#include "cluster/common/clock/clock_file.h"
 #include "gui/session/models/text/time_text.h"
 
 #include <QDateTime>

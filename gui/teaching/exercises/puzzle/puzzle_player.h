@@ -5,7 +5,7 @@
 // then replays that turn at a speed that can be followed. Use it on the GUI thread.
 #pragma once
 
-#include "cluster/exercise/puzzle/game.h"
+#include "cluster/teaching/exercise/puzzle/game.h"
 #include "gui/session/models/control/move_source.h"
 #include "gui/teaching/exercises/file_saver.h"
 #include "gui/teaching/exercises/student/student_profile.h"

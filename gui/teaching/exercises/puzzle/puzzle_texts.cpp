@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file holds the part of PuzzlePlayer that words the position for the panels and the stage.
-#include "cluster/exercise/exercise_file.h"
+#include "cluster/teaching/exercise/exercise_file.h"
 #include "gui/teaching/exercises/exercise_rows.h"
 #include "gui/teaching/exercises/puzzle/puzzle_player.h"
 

@@ -3,7 +3,7 @@
 
 #include "gui/teaching/exercises/student/exercise_runner.h"
 
-#include "cluster/exercise/exercise_file.h"
+#include "cluster/teaching/exercise/exercise_file.h"
 #include "gui/session/models/on_pool.h"
 #include "gui/session/models/text/say.h"
 #include "gui/teaching/exercises/student/running_attempt.h"

@@ -4,7 +4,7 @@
 // ExerciseTask presents the progress of an attempt to the student: the task, goals, hints and connection details.
 #pragma once
 
-#include "cluster/exercise/progress.h"
+#include "cluster/teaching/exercise/progress.h"
 #include "gui/session/models/row_model.h"
 #include "gui/teaching/exercises/exercise_rows.h"
 

@@ -3,7 +3,7 @@
 
 #include "gui/teaching/exercises/student/running_attempt.h"
 
-#include "cluster/exercise/attempt.h"
+#include "cluster/teaching/exercise/attempt.h"
 #include "gui/session/models/text/say.h"
 
 #include <QDateTime>

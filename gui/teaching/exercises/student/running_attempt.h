@@ -5,7 +5,7 @@
 // for as long as the student works. Its signals are emitted on the GUI thread.
 #pragma once
 
-#include "cluster/exercise/progress.h"
+#include "cluster/teaching/exercise/progress.h"
 
 #include <QObject>
 #include <QString>

@@ -4,7 +4,7 @@
 // These functions give a FileSaver the name and the content of a submission, for exercises and puzzles alike.
 #pragma once
 
-#include "cluster/base/result.h"
+#include "cluster/common/base/result.h"
 
 #include <QFile>
 #include <QString>

@@ -3,9 +3,9 @@
 
 #include "gui/teaching/exercises/teacher/grade_book.h"
 
-#include "cluster/exercise/exercise_file.h"
-#include "cluster/exercise/results.h"
-#include "cluster/exercise/submissions.h"
+#include "cluster/teaching/exercise/exercise_file.h"
+#include "cluster/teaching/exercise/results.h"
+#include "cluster/teaching/exercise/submissions.h"
 #include "gui/session/models/on_pool.h"
 #include "gui/session/models/text/language.h"
 #include "gui/session/models/text/say.h"

@@ -3,7 +3,7 @@
 
 #include "gui/teaching/exercises/teacher/grade_table.h"
 
-#include "cluster/exercise/exercise_file.h"
+#include "cluster/teaching/exercise/exercise_file.h"
 #include "gui/session/models/text/language.h"
 
 #include <QCollator>

@@ -4,7 +4,7 @@
 // GradeTable presents a class's grades as sortable rows, with a summary.
 #pragma once
 
-#include "cluster/exercise/grade.h"
+#include "cluster/teaching/exercise/grade.h"
 #include "gui/session/models/row_model.h"
 #include "gui/teaching/exercises/exercise_rows.h"
 

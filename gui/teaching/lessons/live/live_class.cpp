@@ -3,9 +3,9 @@
 
 #include "gui/teaching/lessons/live/live_class.h"
 
-#include "cluster/classroom/local_addresses.h"
-#include "cluster/lesson/caption_log.h"
 #include "cluster/observe/trace/state_events.h"
+#include "cluster/teaching/lesson/caption_log.h"
+#include "cluster/web/classroom/local_addresses.h"
 #include "gui/session/models/platform.h"
 #include "gui/session/models/text/say.h"
 #include "gui/teaching/lessons/answer_sheet.h"

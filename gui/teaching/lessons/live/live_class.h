@@ -5,8 +5,8 @@
 // the reveal, so no window can show them early by accident. It is used on the GUI thread.
 #pragma once
 
-#include "cluster/classroom/class_server.h"
-#include "cluster/lesson/run.h"
+#include "cluster/teaching/lesson/run.h"
+#include "cluster/web/classroom/class_server.h"
 #include "gui/session/models/session.h"
 
 #include <QTimer>

@@ -3,7 +3,7 @@
 
 #include "gui/teaching/lessons/live/qr_code_item.h"
 
-#include "cluster/classroom/qr_code.h"
+#include "cluster/web/classroom/qr_code.h"
 
 #include <QPainter>
 

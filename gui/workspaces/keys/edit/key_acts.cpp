@@ -3,7 +3,7 @@
 
 #include "gui/workspaces/keys/edit/key_acts.h"
 
-#include "cluster/base/byte_text.h"
+#include "cluster/common/base/byte_text.h"
 #include "cluster/control/store/key_spans.h"
 #include "gui/session/models/text/say.h"
 

@@ -3,7 +3,7 @@
 
 #include "gui/workspaces/keys/edit/key_draft.h"
 
-#include "cluster/base/lease_id.h"
+#include "cluster/common/base/lease_id.h"
 #include "gui/session/models/text/say.h"
 
 #include <utility>

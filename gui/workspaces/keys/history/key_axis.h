@@ -6,7 +6,7 @@
 // oldest changes are left out if there is no room.
 #pragma once
 
-#include "cluster/client/key_past.h"
+#include "cluster/control/client/key_past.h"
 
 #include <cstddef>
 #include <cstdint>

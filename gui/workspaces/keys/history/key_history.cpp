@@ -3,8 +3,8 @@
 
 #include "gui/workspaces/keys/history/key_history.h"
 
-#include "cluster/base/api_error.h"
-#include "cluster/base/lease_id.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/common/base/lease_id.h"
 #include "cluster/inspect/history/doubt_text.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"

@@ -5,7 +5,7 @@
 // versions that are compared. A click chooses B, and A is the version that B is compared with.
 #pragma once
 
-#include "cluster/keys/version_window.h"
+#include "cluster/control/keys/version_window.h"
 #include "gui/session/models/latest_task.h"
 #include "gui/workspaces/keys/source/key_source.h"
 #include "gui/workspaces/keys/source/retry_timer.h"

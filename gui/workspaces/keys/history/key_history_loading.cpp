@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file holds the part of KeyHistory that reads the newest versions, or those around the revision to show.
-#include "cluster/client/changes.h"
-#include "cluster/client/denial.h"
+#include "cluster/control/client/changes.h"
+#include "cluster/control/client/denial.h"
 #include "gui/session/models/text/say.h"
 #include "gui/workspaces/keys/history/key_history.h"
 

@@ -3,7 +3,7 @@
 
 #include "gui/workspaces/keys/history/version_rows.h"
 
-#include "cluster/base/lease_id.h"
+#include "cluster/common/base/lease_id.h"
 
 #include <algorithm>
 

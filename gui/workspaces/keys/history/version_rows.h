@@ -4,7 +4,7 @@
 // versionRows() turns the history of a key into the rows of the version list, newest first.
 #pragma once
 
-#include "cluster/client/key_past.h"
+#include "cluster/control/client/key_past.h"
 #include "gui/session/models/row_model.h"
 
 #include <QString>

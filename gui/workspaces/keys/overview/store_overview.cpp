@@ -3,7 +3,7 @@
 
 #include "gui/workspaces/keys/overview/store_overview.h"
 
-#include "cluster/base/binary_size.h"
+#include "cluster/common/base/binary_size.h"
 #include "gui/kit/canvas/size_text.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"

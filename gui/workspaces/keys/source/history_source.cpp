@@ -3,9 +3,9 @@
 
 #include "gui/workspaces/keys/source/history_source.h"
 
-#include "cluster/base/binary_size.h"
+#include "cluster/common/base/binary_size.h"
+#include "cluster/control/keys/live_history.h"
 #include "cluster/inspect/history/usage_report.h"
-#include "cluster/keys/live_history.h"
 #include "gui/kit/canvas/size_text.h"
 #include "gui/session/models/text/say.h"
 #include "gui/session/models/text/typed_path.h"

@@ -3,7 +3,7 @@
 
 #include "gui/workspaces/keys/source/key_feed.h"
 
-#include "cluster/keys/key_page.h"
+#include "cluster/control/keys/key_page.h"
 
 #include <QCoreApplication>
 #include <QPointer>

@@ -6,7 +6,7 @@
 // again. Use it on the GUI thread.
 #pragma once
 
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/etcd_client.h"
 #include "gui/session/models/cluster_api.h"
 
 #include <QObject>

@@ -3,9 +3,9 @@
 
 #include "gui/workspaces/keys/source/key_source.h"
 
+#include "cluster/control/keys/offline_reader.h"
+#include "cluster/control/keys/recorded_reader.h"
 #include "cluster/control/plan/plan_sources.h"
-#include "cluster/keys/offline_reader.h"
-#include "cluster/keys/recorded_reader.h"
 
 #include <QElapsedTimer>
 #include <QTimer>

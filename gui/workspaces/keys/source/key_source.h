@@ -5,10 +5,10 @@
 // call blocks the GUI thread.
 #pragma once
 
-#include "cluster/client/paged_range.h"
-#include "cluster/keys/live_reader.h"
-#include "cluster/keys/recorded_store.h"
-#include "cluster/keys/recovered_reader.h"
+#include "cluster/control/client/paged_range.h"
+#include "cluster/control/keys/live_reader.h"
+#include "cluster/control/keys/recorded_store.h"
+#include "cluster/control/keys/recovered_reader.h"
 #include "gui/session/models/on_pool.h"
 #include "gui/session/models/session_model.h"
 #include "gui/workspaces/keys/source/key_selection.h"

@@ -5,7 +5,7 @@
 // of revisions at a time, while new changes keep arriving.
 #pragma once
 
-#include "cluster/keys/key_search.h"
+#include "cluster/control/keys/key_search.h"
 
 #include <map>
 #include <string>

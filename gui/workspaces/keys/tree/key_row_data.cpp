@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file holds the part of KeyRows that provides the roles of each row.
-#include "cluster/base/lease_id.h"
+#include "cluster/common/base/lease_id.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/typed_bytes.h"
 #include "gui/workspaces/keys/tree/key_rows.h"

@@ -3,7 +3,7 @@
 
 #include "gui/workspaces/keys/tree/key_rows.h"
 
-#include "cluster/client/etcd_client.h"
+#include "cluster/control/client/etcd_client.h"
 #include "gui/session/models/text/byte_text.h"
 
 #include <algorithm>

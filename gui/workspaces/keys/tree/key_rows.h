@@ -6,8 +6,8 @@
 // class reads nothing itself; KeyTree does.
 #pragma once
 
-#include "cluster/client/etcd_types.h"
-#include "cluster/keys/key_page.h"
+#include "cluster/control/client/etcd_types.h"
+#include "cluster/control/keys/key_page.h"
 #include "gui/workspaces/keys/tree/key_choice.h"
 
 #include <QAbstractListModel>

@@ -3,8 +3,8 @@
 
 #include "gui/workspaces/keys/tree/key_tree.h"
 
-#include "cluster/base/api_error.h"
-#include "cluster/client/denial.h"
+#include "cluster/common/base/api_error.h"
+#include "cluster/control/client/denial.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"
 

@@ -5,7 +5,7 @@
 // older revision it marks what has changed since. It sends no requests while `active` is false.
 #pragma once
 
-#include "cluster/keys/key_search.h"
+#include "cluster/control/keys/key_search.h"
 #include "gui/workspaces/keys/source/key_feed.h"
 #include "gui/workspaces/keys/source/key_source.h"
 #include "gui/workspaces/keys/source/retry_timer.h"

@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file holds the part of KeyTree that searches in batches, until it has enough results or the user cancels.
-#include "cluster/client/changes.h"
+#include "cluster/control/client/changes.h"
 #include "gui/workspaces/keys/tree/key_tree.h"
 
 #include <utility>

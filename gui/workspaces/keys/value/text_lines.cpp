@@ -3,8 +3,8 @@
 
 #include "gui/workspaces/keys/value/text_lines.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/json_limits.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/json_limits.h"
 
 #include <nlohmann/json.hpp>
 

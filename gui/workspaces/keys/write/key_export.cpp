@@ -3,10 +3,10 @@
 
 #include "gui/workspaces/keys/write/key_export.h"
 
+#include "cluster/control/keys/key_exporter.h"
 #include "cluster/inspect/history/doubt_text.h"
 #include "cluster/inspect/history/uncertain_writes.h"
 #include "cluster/inspect/outcomes/wal_check.h"
-#include "cluster/keys/key_exporter.h"
 #include "gui/session/files/private_file.h"
 #include "gui/session/models/text/say.h"
 #include "gui/session/models/text/typed_path.h"

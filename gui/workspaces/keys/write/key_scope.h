@@ -5,7 +5,7 @@
 // the checked rows of the tree, or the selected changes.
 #pragma once
 
-#include "cluster/keys/restore_plan.h"
+#include "cluster/control/keys/restore_plan.h"
 #include "gui/workspaces/keys/changes/change_list.h"
 #include "gui/workspaces/keys/tree/key_tree.h"
 

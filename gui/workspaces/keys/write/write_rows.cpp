@@ -3,14 +3,14 @@
 
 #include "gui/workspaces/keys/write/write_rows.h"
 
-#include "cluster/base/binary_size.h"
+#include "cluster/common/base/binary_size.h"
+#include "cluster/control/keys/value_excerpts.h"
 #include "cluster/control/plan/plan_text.h"
 #include "cluster/inspect/history/usage_report.h"
 #include "cluster/inspect/values/change_summary.h"
 #include "cluster/inspect/values/kubernetes_object.h"
 #include "cluster/inspect/values/secrets.h"
 #include "cluster/inspect/values/value_format.h"
-#include "cluster/keys/value_excerpts.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"
 

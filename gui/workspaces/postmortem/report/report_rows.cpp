@@ -3,9 +3,9 @@
 
 #include "gui/workspaces/postmortem/report/report_rows.h"
 
+#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/inspect/postmortem/phrases.h"
 #include "cluster/inspect/postmortem/report_format.h"
-#include "cluster/telemetry/operation_text.h"
 #include "gui/kit/canvas/size_text.h"
 #include "gui/session/models/text/byte_text.h"
 #include "gui/session/models/text/say.h"

@@ -3,7 +3,7 @@
 
 #include "gui/workspaces/wal/workspace/hex_view.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "gui/kit/theme/theme.h"
 
 #include <QFontMetricsF>

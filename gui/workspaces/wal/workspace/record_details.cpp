@@ -3,7 +3,7 @@
 
 #include "gui/workspaces/wal/workspace/record_details.h"
 
-#include "cluster/base/coding.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/listing/wal_bits.h"
 #include "cluster/inspect/listing/wal_field_help.h"
 #include "gui/kit/theme/theme.h"

@@ -3,8 +3,8 @@
 
 #include "gui/workspaces/wal/workspace/record_effect.h"
 
-#include "cluster/base/byte_text.h"
-#include "cluster/base/lease_id.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/lease_id.h"
 #include "cluster/inspect/listing/wal_effect_text.h"
 #include "cluster/inspect/outcomes/replayed_store.h"
 #include "cluster/inspect/values/change_summary.h"

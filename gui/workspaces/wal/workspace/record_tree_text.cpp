@@ -2,8 +2,8 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // This file turns the nodes of a RecordTree into rows, and into text for the clipboard.
-#include "cluster/base/byte_text.h"
-#include "cluster/base/coding.h"
+#include "cluster/common/base/byte_text.h"
+#include "cluster/common/base/coding.h"
 #include "cluster/inspect/listing/wal_filter.h"
 #include "cluster/inspect/values/value_format.h"
 #include "gui/kit/theme/theme.h"

@@ -4,7 +4,7 @@
 // This file provides the containers that plain_messages.py generates code for, under protobuf's names.
 #pragma once
 
-#include "cluster/base/protobuf_fields.h"
+#include "cluster/common/base/protobuf_fields.h"
 
 #include <bit>
 #include <cstdint>

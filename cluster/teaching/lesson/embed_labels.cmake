@@ -1,0 +1,22 @@
+# SPDX-License-Identifier: Apache-2.0
+# Writes the app's button and menu labels, in both languages, into a C++ source. Usage: cmake -DTRANSLATIONS=file.ts -DOUTPUT=file.cpp -P embed_labels.cmake
+cmake_minimum_required(VERSION 4.4)
+file(READ ${TRANSLATIONS} text)
+string(REPLACE "&quot;" "'" text "${text}")
+string(REPLACE "&apos;" "'" text "${text}")
+string(REPLACE "&amp;" "&" text "${text}")
+# These would divide or join the items of a list. No label has them.
+string(REGEX REPLACE "[][;\\]" " " text "${text}")
+string(REPLACE "\n" ";" lines "${text}")
+set(rows)
+foreach(line IN LISTS lines)
+  if(line MATCHES "<source>(.*)</source>")
+    set(english "${CMAKE_MATCH_1}")
+    string(LENGTH "${english}" length)
+  elseif(length LESS 40 AND NOT english MATCHES "%" AND line MATCHES "<translation>(.*)</translation>")
+    list(APPEND rows "        {R\"(${english})\", R\"(${CMAKE_MATCH_1})\"},\n")
+  endif()
+endforeach()
+list(REMOVE_DUPLICATES rows)
+list(JOIN rows "" rows)
+file(WRITE ${OUTPUT} "// Made from resources/translations.\n#include \"cluster/teaching/lesson/advice.h\"\n\nnamespace raftarium::lesson {\n\nconst std::vector<Label>& screenLabels() {\n    static const std::vector<Label> labels{\n${rows}    };\n    return labels;\n}\n\n}  // namespace raftarium::lesson\n")

@@ -1,0 +1,48 @@
+// SPDX-License-Identifier: Apache-2.0
+// SPDX-FileCopyrightText: The Raftarium authors
+
+// Progress says how far a student got in a lesson. It identifies steps and questions by fingerprints of their text, so
+// it survives edits of the lesson, and an answer is never attached to another question.
+#pragma once
+
+#include "cluster/teaching/lesson/run.h"
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+namespace raftarium::lesson {
+
+// A Position is progress in terms of the lesson as it is now.
+struct Position {
+    bool done = false;            // the lesson was completed at least once
+    int step = 0;                 // the step to resume at, from 1; 0 to start over
+    std::vector<Answer> answers;  // one for each question so far; only chosen, other and the votes are saved
+};
+
+struct Progress {
+    // The choices are counted in the order of the file, so `position` does not change the meaning of an answer.
+    struct Mark {
+        std::string question;  // its fingerprint
+        std::optional<std::size_t> chosen;
+        std::string other;
+        std::vector<int> before, after;
+    };
+
+    bool done = false;
+    int step = 0;
+    // The fingerprints of the steps up to `step`. The first edition of the course saved none, nor any for questions.
+    std::optional<std::vector<std::string>> steps;
+    std::vector<Mark> marks;
+};
+
+std::string stepFingerprint(const Step& step);      // of its caption; empty if it has none
+std::string questionFingerprint(const Step& step);  // of its question and choices
+
+Progress progressAt(const Lesson& lesson, const Position& position);
+// `saved` returns the progress that is stored under a lesson's name. A lesson also inherits that of the lessons which
+// were merged into it.
+Position positionIn(const Lesson& lesson, const std::function<Progress(const std::string& name)>& saved);
+
+}  // namespace raftarium::lesson

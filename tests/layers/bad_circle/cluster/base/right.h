@@ -1,4 +1,0 @@
-// SPDX-License-Identifier: Apache-2.0
-// SPDX-FileCopyrightText: The Raftarium authors
-#pragma once
-#include "cluster/base/left.h"
