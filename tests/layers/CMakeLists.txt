@@ -12,10 +12,10 @@ raftarium_test(layers_check_fails COMMAND ${CMAKE_COMMAND} -DROOT=${CMAKE_CURREN
 set_tests_properties(layers layers_check_fails PROPERTIES LABELS unit)
 set_tests_properties(layers_check_fails PROPERTIES
   PASS_REGULAR_EXPRESSION "gateway.h includes[^:]*: a service's[ \n]+header.*include[^:]*wal.h: layer raft must[ \n]+not[^:]*storage.*includes thread: layer raft is pure.*tests/server/raft/test_call.cpp includes gRPC")
-raftarium_test(gui_groups_check_fails COMMAND ${CMAKE_COMMAND} -DROOT=${CMAKE_CURRENT_SOURCE_DIR}/bad
+raftarium_test(groups_check_fails COMMAND ${CMAKE_COMMAND} -DROOT=${CMAKE_CURRENT_SOURCE_DIR}/bad
   -P ${CMAKE_CURRENT_SOURCE_DIR}/check_layers.cmake)
-set_tests_properties(gui_groups_check_fails PROPERTIES LABELS unit PASS_REGULAR_EXPRESSION
-  "kit/upward.h has #include.*stray/file.h is in none.*views/Upward.qml has import")
+set_tests_properties(groups_check_fails PROPERTIES LABELS unit PASS_REGULAR_EXPRESSION
+  "sideways.h includes[^:]*:[ \n]+group[ \n]+observe.*cluster/stray/file.h is in none.*kit/upward.h has #include.*gui/stray/file.h is in none.*views/Upward.qml has import")
 # As above, for files that include each other in a circle.
 raftarium_test(circles COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR}
   -P ${CMAKE_CURRENT_SOURCE_DIR}/check_circles.cmake)
