@@ -13,7 +13,7 @@
 namespace raftarium::observe {
 
 struct EtcdDifference {
-    std::string_view topic;       // its row under "Differences from etcd" in cluster/README.md
+    std::string_view topic;       // its row under "Differences from etcd" in resources/guide/reference/node.md
     base::TextTemplate sentence;  // follows a sentence about the Raftarium node
 };
 

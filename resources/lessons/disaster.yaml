@@ -162,7 +162,7 @@ review:
 plan:
   - {minutes: 3, en: "Who here has a backup? Who has ever restored one?", zh_CN: "谁有备份？谁恢复过？"}
   - {minutes: 12, en: "Run the lesson.", zh_CN: "上这一课。"}
-  - {minutes: 10, en: "In a terminal, save a snapshot and restore it to a new cluster, as described in cluster/COURSE.md.", zh_CN: "按 cluster/COURSE.md 在终端保存快照，并恢复成一个新集群。"}
+  - {minutes: 10, en: "In a terminal, save a snapshot and restore it to a new cluster, as described in resources/guide/reference/etcd-course.md.", zh_CN: "按 resources/guide/reference/etcd-course.md 在终端保存快照，并恢复成一个新集群。"}
 misconceptions:
   - wrong: {en: "With replication, you don’t need backups.", zh_CN: "有了复制就不需要备份。"}
     right: {en: "Replication copies mistakes just as faithfully as it copies data.", zh_CN: "复制会忠实地复制数据，也会忠实地复制错误。"}

@@ -97,7 +97,7 @@ review:
       - {en: "Yes, but it can’t commit any writes.", zh_CN: "算，不过只能读取，不能提交写入。"}
     say: {en: "The node elects itself and commits entries on its own. It just can’t tolerate any failures.", zh_CN: "它选自己，独自提交。只是不能容忍任何故障。"}
 plan:
-  - {minutes: 5, en: "Create the certificates by hand, as described in cluster/COURSE.md.", zh_CN: "按照 cluster/COURSE.md 手工制作证书。"}
+  - {minutes: 5, en: "Create the certificates by hand, as described in resources/guide/reference/etcd-course.md.", zh_CN: "按照 resources/guide/reference/etcd-course.md 手工制作证书。"}
   - {minutes: 7, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 10, en: "Break the setup with the wrong CA, an expired certificate and the wrong host name. Read the error you get each time.", zh_CN: "分别用错误的 CA、过期的证书和错误的主机名试一试，阅读每次的错误信息。"}
 misconceptions:

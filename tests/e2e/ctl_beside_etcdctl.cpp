@@ -46,7 +46,7 @@ private slots:
     }
 
     void theCourse() {
-        run("course.py", {raftarium::test::sourcePath("cluster/COURSE.md"), "--node",
+        run("course.py", {raftarium::test::sourcePath("resources/guide/reference/etcd-course.md"), "--node",
                           qEnvironmentVariable("RAFTARIUM_BIN"), "--tools", m_real, "--tools", m_ours.path()});
     }
 };

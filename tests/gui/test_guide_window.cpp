@@ -47,7 +47,7 @@ private slots:
         follow("resources/guide/en/going-back.md#keep-what-you-made");
         const qreal top = scrolled();
         QVERIFY(text().startsWith("Going back") && top > 0);
-        follow("gui/README.md");
+        follow("resources/guide/reference/app.md");
         QTest::keyClick(window(), Qt::Key_Backspace);
         QVERIFY(text().startsWith("Going back"));
         QCOMPARE(scrolled(), top);

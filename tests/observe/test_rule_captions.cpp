@@ -409,7 +409,7 @@ private slots:
     }
 
     void eachDifferenceFromEtcdIsListedAsDeliberate() {
-        QFile manual(test::sourcePath("cluster/README.md"));
+        QFile manual(test::sourcePath("resources/guide/reference/node.md"));
         QVERIFY(manual.open(QIODevice::ReadOnly));
         const std::string text = manual.readAll().toStdString();
         const std::size_t begin = text.find("## Differences from etcd");

@@ -8,7 +8,7 @@
 //   * An entry creates one revision or none, and the last entry leads to the database's revision (inference.cpp).
 //   * What earlier entries did to a key decides later comparisons and deletions (inference_forward.cpp).
 //   * Some entry wrote each stored row, and each revision that a successful comparison saw (inference_backward.cpp).
-// ../HISTORY.md lists the assumptions.
+// resources/guide/reference/history.md lists the assumptions.
 #pragma once
 
 #include "cluster/inspect/load_progress.h"

@@ -5,8 +5,7 @@ raftarium_gui_area(guide MODULE Raftarium.Guide
 # The app has the user's guide, and the users' reference pages that it links to. The pictures are a resource of their
 # own, so that editing a page does not compile them again.
 file(GLOB_RECURSE pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/*.md)
-foreach(page SECURITY.md cluster/COURSE.md cluster/README.md cluster/inspect/HISTORY.md cluster/inspect/RECOVERY.md
-    cluster/control/proxy/README.md cluster/tools/README.md gui/README.md gui/app/web/README.md packaging/README.md)
+foreach(page SECURITY.md cluster/control/proxy/README.md gui/app/web/README.md packaging/README.md)
   list(APPEND pages ${PROJECT_SOURCE_DIR}/${page})
 endforeach()
 file(GLOB pictures CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/resources/pictures/*.png)
