@@ -31,10 +31,6 @@ bool isVoteMessage(MessageType type) {
            type == MessageType::preVoteResp;
 }
 
-MessageType voteRespOf(MessageType request) {
-    return request == MessageType::vote ? MessageType::voteResp : MessageType::preVoteResp;
-}
-
 }  // namespace
 
 Raft::Raft(const Config& config)
@@ -197,37 +193,6 @@ void Raft::answerLowerTerm(const Message& message) {
     } else {
         traceIgnored(message, IgnoreReason::oldTerm);
     }
-}
-
-void Raft::handleVoteRequest(const Message& message) {
-    const bool preVote = message.type == MessageType::preVote;
-    const bool mayVote = m_vote == message.from || (m_vote == kNone && m_lead == kNone) ||
-                         (preVote && message.term > m_term) || mutated(Mutant::voteTwice);
-    const bool upToDate = m_log.isUpToDate({message.logTerm, message.index}) || mutated(Mutant::skipVoteLogCheck);
-    traceVoteRules(message, mayVote);
-    Message answer;
-    answer.type = voteRespOf(message.type);
-    answer.to = message.from;
-    if (mayVote && upToDate) {
-        traceVote(message, VoteResult::granted);
-        // The answer to a pre-vote carries the term of the request; this member's own term does not change.
-        answer.term = message.term;
-        send(std::move(answer));
-        if (!preVote) {
-            m_electionElapsedTicks = m_waitedOutTicks = 0;
-            m_vote = message.from;
-            addTrace(trace::ElectionTimerReset{});
-        }
-        return;
-    }
-    if (mayVote) {
-        traceVote(message, VoteResult::logBehind);
-    } else {
-        traceVote(message, m_vote != kNone ? VoteResult::alreadyVoted : VoteResult::leaderKnown);
-    }
-    answer.term = m_term;
-    answer.reject = true;
-    send(std::move(answer));
 }
 
 void Raft::handleStorageAppendResp(const Message& message) {
@@ -423,21 +388,6 @@ void Raft::traceProgress(NodeId peer, Progress& progress) {
 
 void Raft::traceIgnored(const Message& message, IgnoreReason reason) {
     addTrace(trace::MessageIgnored{message.from, message.term, reason, m_term});
-}
-
-void Raft::traceVote(const Message& request, VoteResult result) {
-    trace::VoteCast vote;
-    vote.candidate = request.from;
-    vote.term = request.term;
-    vote.preVote = request.type == MessageType::preVote;
-    vote.result = result;
-    const EntryId own = m_log.lastEntry();
-    vote.candidateLastTerm = request.logTerm;
-    vote.candidateLastIndex = request.index;
-    vote.ownLastTerm = own.term;
-    vote.ownLastIndex = own.index;
-    vote.votedFor = result == VoteResult::granted && !vote.preVote ? request.from : m_vote;
-    addTrace(vote);
 }
 
 StepError Raft::dropProposal(ProposalDropReason reason) {

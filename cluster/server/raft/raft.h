@@ -4,7 +4,7 @@
 // The state machine of one member. RawNode is its interface; tests of the core use this header to look inside.
 // The parts: raft.cpp steps by term and drives roles; raft_leader, raft_follower and raft_candidate.cpp handle
 // messages by role; raft_replication.cpp sends appends and snapshots; raft_configuration.cpp applies changes;
-// raft_rules.cpp tells what rules were decided on.
+// raft_vote.cpp grants or rejects votes; raft_rules.cpp tells what rules were decided on.
 #pragma once
 
 #include "cluster/common/base/rng.h"
