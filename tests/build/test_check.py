@@ -197,14 +197,23 @@ class TestCommand(unittest.TestCase):
         self.check.update(ROOT=self.folder)
         self.assertEqual(self.check["sources_for"](["a/new.h", "a/old.cpp"], graph, {"a/new.h", "b/new.cpp"}), ["a/old.cpp", "b/new.cpp"])
 
-    def test_the_upstream_branch_is_shown_by_its_name(self) -> None:
+    def run_git(self, *commands: str) -> None:
         skip_without(self, shutil.which("git"), "needs git")
-        for command in ("init -b trunk", "commit --allow-empty -m First", "switch --track -c topic"):
+        for command in commands:
             subprocess.run(["git", "-c", "user.name=Test", "-c", "user.email=test@example.com", "-c", "commit.gpgsign=false", *command.split()],
                            cwd=self.folder, check=True, capture_output=True)
+
+    def test_the_upstream_branch_is_shown_by_its_name(self) -> None:
+        self.run_git("init -b trunk", "commit --allow-empty -m First", "switch --track -c topic")
         self.check.update(ROOT=self.folder)
         with mock.patch.object(project, "ROOT", self.folder):
             self.assertEqual(self.check["find_base"](None)[0], "trunk")
+
+    def test_a_shallow_clone_is_rejected(self) -> None:
+        self.run_git("init", "commit --allow-empty -m First", "commit --allow-empty -m Second", "clone --no-local --depth 1 . shallow")
+        self.check.update(ROOT=self.folder / "shallow")
+        with mock.patch.object(project, "ROOT", self.folder / "shallow"), self.assertRaisesRegex(SystemExit, "git fetch --unshallow"):
+            self.check["find_base"](None)
 
 
 class TestTidyKey(unittest.TestCase):
