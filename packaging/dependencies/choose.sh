@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # SPDX-License-Identifier: Apache-2.0
-# ./dev sources these functions, which choose between the system's libraries and conda-forge's. packaging/README.md has the rules.
+# ./dev sources these functions, which choose between the system's libraries and conda-forge's.
+# resources/guide/reference/installing.md has the rules.
 
 environment=''  # the folder of the conda environment, if one is in use
 dependencies_chosen=''

@@ -1,4 +1,3 @@
-place: 4.3
 title: {en: "Starting a cluster by hand", zh_CN: "亲手搭一个集群"}
 about:
   en: "Start three members one at a time, and learn what each of etcd’s startup flags means."
@@ -111,7 +110,7 @@ review:
 plan:
   - {minutes: 5, en: "What do three machines need to know in order to find each other?", zh_CN: "三台机器要知道什么，才能找到彼此？"}
   - {minutes: 6, en: "Run the lesson.", zh_CN: "上这一课。"}
-  - {minutes: 10, en: "Start three members in separate terminals, as described in resources/guide/reference/node.md.", zh_CN: "按 resources/guide/reference/node.md，在终端里启动三个成员。"}
+  - {minutes: 10, en: "Start three members in separate terminals, as described on the guide's page about raftarium-node.", zh_CN: "按指南中介绍 raftarium-node 的页面，在终端里启动三个成员。"}
 misconceptions:
   - wrong: {en: "The first member to start becomes the leader.", zh_CN: "最先启动的成员就是领导者。"}
     right: {en: "Like any other member, the first one needs votes from a majority of the listed members.", zh_CN: "它和别的成员一样，要等名单里的多数派。"}

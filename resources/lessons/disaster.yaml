@@ -1,5 +1,3 @@
-place: 6.2
-number: 22
 title: {en: "Backup and disaster recovery", zh_CN: "备份与灾难恢复"}
 about:
   en: "Keys are deleted by mistake, then the quorum is lost, and finally every node. What can each kind of recovery bring back?"
@@ -162,7 +160,7 @@ review:
 plan:
   - {minutes: 3, en: "Who here has a backup? Who has ever restored one?", zh_CN: "谁有备份？谁恢复过？"}
   - {minutes: 12, en: "Run the lesson.", zh_CN: "上这一课。"}
-  - {minutes: 10, en: "In a terminal, save a snapshot and restore it to a new cluster, as described in resources/guide/reference/etcd-course.md.", zh_CN: "按 resources/guide/reference/etcd-course.md 在终端保存快照，并恢复成一个新集群。"}
+  - {minutes: 10, en: "In a terminal, save a snapshot and restore it to a new cluster, as described on the guide's page “An etcd course on Raftarium”.", zh_CN: "按指南中的“An etcd course on Raftarium”一页，在终端保存快照，并恢复成一个新集群。"}
 misconceptions:
   - wrong: {en: "With replication, you don’t need backups.", zh_CN: "有了复制就不需要备份。"}
     right: {en: "Replication copies mistakes just as faithfully as it copies data.", zh_CN: "复制会忠实地复制数据，也会忠实地复制错误。"}

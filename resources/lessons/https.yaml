@@ -1,5 +1,3 @@
-place: 6.3
-number: 23
 title: {en: "A single-node HTTPS cluster", zh_CN: "单节点 HTTPS 集群"}
 about:
   en: "A single node uses TLS and requires its clients to identify themselves with certificates."
@@ -97,7 +95,7 @@ review:
       - {en: "Yes, but it can’t commit any writes.", zh_CN: "算，不过只能读取，不能提交写入。"}
     say: {en: "The node elects itself and commits entries on its own. It just can’t tolerate any failures.", zh_CN: "它选自己，独自提交。只是不能容忍任何故障。"}
 plan:
-  - {minutes: 5, en: "Create the certificates by hand, as described in resources/guide/reference/etcd-course.md.", zh_CN: "按照 resources/guide/reference/etcd-course.md 手工制作证书。"}
+  - {minutes: 5, en: "Create the certificates by hand, as described on the guide's page “An etcd course on Raftarium”.", zh_CN: "按照指南中的“An etcd course on Raftarium”一页，手工制作证书。"}
   - {minutes: 7, en: "Run the lesson.", zh_CN: "上这一课。"}
   - {minutes: 10, en: "Break the setup with the wrong CA, an expired certificate and the wrong host name. Read the error you get each time.", zh_CN: "分别用错误的 CA、过期的证书和错误的主机名试一试，阅读每次的错误信息。"}
 misconceptions:

@@ -46,7 +46,8 @@ public:
         sendRandomly(120);
         saveSnapshot(".early");
         sendRandomly(40);
-        // No file shows an alarm that is older than the WAL and never disarmed, as resources/guide/reference/history.md says.
+        // No file shows an alarm that is older than the WAL and never disarmed, as resources/guide/reference/history.md
+        // says.
         disarmAlarms();
         // The branch that is not taken fills the WAL, but not the database.
         etcdserverpb::TxnRequest filler;

@@ -3,8 +3,8 @@
 
 // This test sends the same generated requests to real etcd and to our node, replays etcd's WAL, and compares all three
 // for every entry. A replay that knows etcd's release must match exactly. One that does not may leave an outcome open,
-// but never claim a wrong one. Our node may differ only by rejecting a request, as resources/guide/reference/node.md lists.
-// RAFTARIUM_MIX_COUNT and RAFTARIUM_MIX_SEED choose the requests. RAFTARIUM_LONG sends 100,000.
+// but never claim a wrong one. Our node may differ only by rejecting a request, as resources/guide/reference/node.md
+// lists. RAFTARIUM_MIX_COUNT and RAFTARIUM_MIX_SEED choose the requests. RAFTARIUM_LONG sends 100,000.
 #include "cluster/inspect/outcomes/key_doubts.h"
 #include "cluster/inspect/outcomes/outcome_replay.h"
 #include "cluster/inspect/outcomes/replayed_store.h"

@@ -161,7 +161,8 @@ private slots:
             for (int i = 60 + random.below(300); i > 0; --i) onlySwaps ? random.addSwap(false) : random.addAnyRequest();
             const raft::Index purged = start + 2 + static_cast<raft::Index>(random.below(25));
             random.compact(random.revision() - random.below(1 + random.revision() / 4));
-            // No file shows an alarm that is older than the WAL and never disarmed, as resources/guide/reference/history.md says.
+            // No file shows an alarm that is older than the WAL and never disarmed, as
+            // resources/guide/reference/history.md says.
             if (random.hadAlarmAfter(purged)) continue;
             write(random.log, purged, start + (purged - start) / 2);
 

@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// These functions read the past of a store from its files. See resources/guide/reference/history.md for what each source can prove.
+// These functions read the past of a store from its files. See resources/guide/reference/history.md for what each
+// source can prove.
 #pragma once
 
 #include "cluster/inspect/history/store_history.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// WalFilter selects WAL records. resources/guide/reference/app.md lists its conditions. A record matches if all conditions of one
-// alternative hold, and an unquoted OR separates the alternatives. wal_filter_text.cpp reads a filter, and
+// WalFilter selects WAL records. resources/guide/en/wal.md lists its conditions. A record matches if all conditions of
+// one alternative hold, and an unquoted OR separates the alternatives. wal_filter_text.cpp reads a filter, and
 // wal_filter.cpp applies it.
 #pragma once
 

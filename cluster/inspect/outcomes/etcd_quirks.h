@@ -4,7 +4,8 @@
 // A quirk is a way in which etcd applies a committed request that the strictest rules would reject. Which quirks a
 // member had depends on its patch release and its history, and its files record neither. Each quirk only lets more
 // requests through, so a request has a certain outcome if it is the same with all quirks and with none.
-// resources/guide/reference/recovery.md lists the releases. Only the replay uses this code; our node's checks are in cluster/server/auth.
+// resources/guide/reference/recovery.md lists the releases. Only the replay uses this code; our node's checks are in
+// cluster/server/auth.
 #pragma once
 
 #include "cluster/server/auth/user_store.h"

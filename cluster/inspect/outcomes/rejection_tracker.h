@@ -7,7 +7,8 @@
 // The changes to users and roles divide the log into periods. Within a period, the auth revision is constant, and each
 // request records the revision that its sender saw. That revision shows whether the users in an earlier or a later
 // store are those of the period. For example, if a backup has auth revision 9 and the log's first requests carry 9 too,
-// then nothing changed in between, and the backup's permissions decide. resources/guide/reference/history.md lists the assumptions.
+// then nothing changed in between, and the backup's permissions decide. resources/guide/reference/history.md lists the
+// assumptions.
 #pragma once
 
 #include "cluster/inspect/outcomes/replayed_store.h"

@@ -530,7 +530,8 @@ private slots:
         std::iota(seeds.begin(), seeds.end(), 0U);
         seeds.insert(seeds.end(), {150, 1431, 2210});  // these found bugs
         for (const unsigned seed : seeds) {
-            // Its guessed revisions match six puts in a row, which resources/guide/reference/history.md assumes is no coincidence.
+            // Its guessed revisions match six puts in a row, which resources/guide/reference/history.md assumes is no
+            // coincidence.
             if (seed == 234) continue;
             fixture::RandomLog random(seed);
             for (int i = 40 + random.below(200); i > 0; --i)

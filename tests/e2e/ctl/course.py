@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 # SPDX-License-Identifier: Apache-2.0
 # SPDX-FileCopyrightText: The Raftarium authors
-"""Runs the shell blocks of a page (resources/guide/reference/etcd-course.md) as a reader would type them, on free ports.
+"""Runs the shell blocks of resources/guide/reference/etcd-course.md as a reader would type them, on free ports.
 
     course.py PAGE --tools FOLDER --node FOLDER
 
