@@ -5,10 +5,10 @@
 #include "gui/session/models/text/language.h"
 #include "gui/teaching/guide/manual_text.h"
 #include "tests/gui/window_test.h"
-#include "tests/runner/paths.h"
 #include "tests/runner/test_class.h"
 
 #include <QDir>
+#include <QDirIterator>
 #include <QImage>
 #include <QQuickTextDocument>
 #include <QTextBlock>
@@ -27,8 +27,11 @@ private slots:
     void everyPageHasItsPicturesAndLinks() {
         QFETCH(QString, language);
         const QStringList pages = manual::guidePages(language);
-        const QDir folder(test::sourcePath(pages.first().section('/', 0, -2).toUtf8().constData()));
-        QCOMPARE(pages.size(), folder.entryList({"*.md"}).size());
+        const QString otherGuide = language == "en" ? "resources/guide/zh-CN/" : "resources/guide/en/";
+        for (QDirIterator each(":/manual", {"*.md"}, QDir::Files, QDirIterator::Subdirectories); each.hasNext();) {
+            const QString page = each.next().section('/', 2);
+            QVERIFY2(pages.contains(page) != page.startsWith(otherGuide), qPrintable("the contents page: " + page));
+        }
         for (const QString& page : pages) {
             QTextDocument document;
             manual::load(document, page, kWidth);
@@ -38,6 +41,11 @@ private slots:
                 for (const QTextLayout::FormatRange& range : block.textFormats())
                     QVERIFY2(opens(range.format), qPrintable(page + ": " + block.text()));
         }
+    }
+
+    void aReferencePageStaysOpenInEveryLanguage() {
+        for (const char* page : {"resources/guide/reference/node.md", "resources/lessons/README.md", "SECURITY.md"})
+            QCOMPARE(manual::translatedPage(page, "zh_CN"), QString(page));
     }
 
     void itReopensWhereItWasClosed() {

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// GuideWindow shows the user's guide, and the reference pages that it links to. It reopens where it was closed, so
-// that a reader can follow a task step by step.
+// GuideWindow shows the user's guide, and the reference pages. It reopens where it was closed, so that a reader can
+// follow a task step by step.
 pragma ComponentBehavior: Bound
 
 import QtQuick

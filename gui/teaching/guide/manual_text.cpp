@@ -104,16 +104,17 @@ QString contentsPage(const QString& language) {
 }
 
 QStringList guidePages(const QString& language) {
-    static const QRegularExpression linkInFolder(R"(\]\(([\w-]+\.md))");
+    static const QRegularExpression linkToPage(R"(\]\(([\w./-]+\.md))");
     QStringList pages{contentsPage(language)};
-    for (const auto& match : linkInFolder.globalMatch(markdownOf(pages.first())))
+    for (const auto& match : linkToPage.globalMatch(markdownOf(pages.first())))
         pages.append(resolve(pages.first(), match.captured(1)));
     pages.removeDuplicates();
     return pages;
 }
 
 QString translatedPage(const QString& page, const QString& language) {
-    return page.startsWith("resources/guide/") ? resolve(contentsPage(language), page.section('/', -1)) : page;
+    const bool isTranslated = page.startsWith("resources/guide/") && !page.startsWith("resources/guide/reference/");
+    return isTranslated ? resolve(contentsPage(language), page.section('/', -1)) : page;
 }
 
 QString titleOf(const QString& page) { return markdownOf(page).section('\n', 0, 0).section("# ", 1); }

@@ -13,7 +13,7 @@ class QTextDocument;
 namespace raftarium::gui::manual {
 
 QString contentsPage(const QString& language);
-// Returns the contents page, followed by the guide's other pages in the order in which it links to them.
+// Returns the contents page, followed by the guide's other pages and the reference pages, in the order of its links.
 QStringList guidePages(const QString& language);
 // Returns the same page of the guide in this language. Reference pages exist only in English.
 QString translatedPage(const QString& page, const QString& language);
