@@ -37,7 +37,7 @@ std::string_view TextBlocks::next() {
         m_bytes.resize(kept + kBlock);
         m_in.read(m_bytes.data() + kept, kBlock);
         std::string_view bytes(m_bytes.data(), kept + static_cast<std::size_t>(m_in.gcount()));
-        if (!m_encoding) m_encoding = base::detectEncoding(bytes);
+        if (!m_encoding) m_encoding = base::takeByteOrderMark(bytes);
         m_text.clear();
         if (m_encoding == base::TextEncoding::utf8)
             m_text = std::exchange(bytes, {});

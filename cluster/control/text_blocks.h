@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// A text file as people and their programs save it: UTF-8 or UTF-16, with a byte order mark or without. It is read as
-// UTF-8, a block at a time, so that a large one needs no memory.
+// TextBlocks reads a text file that is UTF-8, or UTF-16 with a byte order mark. It returns UTF-8, a block at a time, so
+// that a large file needs little memory.
 #pragma once
 
 #include "cluster/common/archive/file_use.h"

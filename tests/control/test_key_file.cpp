@@ -124,7 +124,6 @@ private slots:
         row("a field for each key", map);
         row("Windows", "\xEF\xBB\xBF" + QByteArray(map).replace('\n', "\r\n") + "  \r\n\r\n");
         row("UTF-16", inUtf16(map, true));
-        row("UTF-16 without a mark", inUtf16(map, false));
         row("etcdctl", etcd);
         row("etcdctl, a key at a time", R"({"header":{},"kvs":[{"key":"YXBwL3NpemU=","value":"MTI="}]})"
                                         "\n"
@@ -329,6 +328,8 @@ private slots:
         row("curly", "{\u201Ckey\u201D:1}", "line 1: a curly quotation mark (\u201C) is not allowed here");
         row("wide colon", "{\n\"a\"\uFF1A1}", "line 2: a full-width colon (\uFF1A) is not allowed here");
         row("Latin-1", "{\"a\":\"\xE9\"}", "line 1: the file is not valid UTF-8");
+        row("UTF-16 without a mark", inUtf16(R"({"a":"1"})", false), "save it as UTF-8");
+        row("UTF-16BE without a mark", '\0' + inUtf16(R"({"a":"1"})", false).chopped(1), "save it as UTF-8");
         row("a list of numbers", "[1]", "line 1: found a value without a key");
         row("a list of lists", "[[\"a\",\"1\"]]", "line 1: found a nested list");
         row("no value", "{\"key\":\"a\"}", "no string field \"value\"");

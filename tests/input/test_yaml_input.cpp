@@ -51,6 +51,7 @@ private slots:
         QTest::newRow("many brackets") << QByteArray(1'000'000, '[') << "more than 100000 keys and values";
         QTest::newRow("large") << QByteArray(yaml::kYamlBytesMax + 1, '#') << "larger than 1 MiB";
         QTest::newRow("large aliases") << "a: &a " + QByteArray(400'000, 'x') + "\nb: [*a, *a]" << "aliases expanded";
+        QTest::newRow("GBK comment") << QByteArray("a: b\n\n# \xD5\xC5\n") << "f.yaml:3: this text is not valid UTF-8";
         QTest::newRow("Latin-1") << QByteArray("a: b\ntitle: caf\xE9 x\n") << "f.yaml:2: this text is not valid UTF-8";
     }
     void limits() {
@@ -71,6 +72,10 @@ private slots:
                     const QString text = QString("a: 不同 𝄞\nb: c\n").replace("\n", ending);
                     const QByteArray bytes = Encoder(encoding, mark).encode(text);
                     const yaml::YamlDocument document = yaml::parseYaml(bytes.toStdString());
+                    if (encoding != Encoder::Utf8 && mark == Encoder::Flag::Default) {
+                        QVERIFY(!document.root && document.error.ends_with("save the file as UTF-8"));
+                        continue;
+                    }
                     QVERIFY(document.root);
                     QCOMPARE(document.text, std::string("a: 不同 𝄞\nb: c\n"));
                 }

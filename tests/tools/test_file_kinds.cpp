@@ -286,6 +286,16 @@ private slots:
         QVERIFY(run("trace dump %NEW_FILE").ok);
     }
 
+    void theDescriptionOfAnotherEncodingSaysHowToSaveTheFile() {
+        const QTemporaryDir folder;
+        const std::string path = folder.filePath("mine.yaml").toStdString();
+        for (const std::string& bytes :
+             {std::string("title: \xD5\xC5\xC8\xFD\nabout: x\n"), std::string("a\0:\0 \0b\0", 8)}) {
+            fixture::writeWholeFile(path, bytes);
+            QVERIFY(archive::describeFile(archive::detectFile(path)).english().contains("save it as UTF-8"));
+        }
+    }
+
     void damagedFilesAreStillCalledDamaged() {
         fixture::writeWholeFile(pathOf("lost.wal"), fixture::noiseBytes(4096));
         for (const char* line : {"wal dump %damaged-segment", "wal dump %lost.wal", "db dump %damaged-snapshot"}) {

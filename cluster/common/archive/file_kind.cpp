@@ -126,6 +126,9 @@ FileType detectFile(const std::string& path) {
     if ((isUnknown || type.kind == FileKind::empty) && path.ends_with(".wal")) return {FileKind::walSegment};
     if (isUnknown && (fs::path(path).filename() == "db" || path.ends_with(".db") || path.ends_with(".lmdb")))
         return {.kind = FileKind::database, .lacksMetaPages = true};
+    constexpr std::string_view kTextExtensions[] = {".yaml", ".yml", ".json", ".jsonl"};
+    if (isUnknown && std::ranges::contains(kTextExtensions, fs::path(path).extension().string()))
+        return {.hasTextExtension = true};
     return type;
 }
 

@@ -54,6 +54,7 @@ struct FileType {
     FileKind content = FileKind::unknown;  // what an archive holds; walSegment for a folder that has a WAL
     bool lacksMetaPages = false;           // of a database
     int errorNumber = 0;                   // of an unreadable path
+    bool hasTextExtension = false;         // of an unknown file, which is then probably not UTF-8
 
     bool isZip() const { return format == "zip"; }
     bool isArchive() const { return !format.empty() && kind != FileKind::foreign; }

@@ -1,23 +1,19 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Zip archives from Windows have file names in the system's code page, which is GBK in China and usually 437 in the
-// West. The folders that they are extracted into can have such names too.
+// These functions convert file names to UTF-8. A zip archive from Chinese Windows has its names in GB18030, and so can
+// the folder that it is extracted into.
 #pragma once
 
-#include <cstdint>
+#include <optional>
 #include <string>
-#include <string_view>
 
 namespace raftarium::archive {
 
-enum class NameEncoding : std::uint8_t { utf8, gbk, cp437 };
+// Returns a UTF-8 name unchanged, and converts any other name from GB18030. Returns nothing if that fails.
+std::optional<std::string> fileNameAsUtf8(std::string bytes);
 
-// Guesses the encoding of a name that is not UTF-8. Many names are valid in both GBK and code page 437.
-NameEncoding guessLegacyEncoding(std::string_view bytes);
-
-// Converts a file name to UTF-8. If it is not valid in the `likely` encoding, UTF-8 and then the guessed encoding are
-// tried. If those fail too, the bytes are escaped.
-std::string decodeFileName(const std::string& bytes, NameEncoding likely = NameEncoding::utf8);
+// Returns the same, but escapes the bytes of a name that cannot be converted.
+std::string decodeFileName(const std::string& bytes);
 
 }  // namespace raftarium::archive

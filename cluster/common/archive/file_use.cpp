@@ -166,6 +166,8 @@ bool resemblesAccepted(const FileType& type, const UseRule& rule) {
 }  // namespace
 
 base::Text describeFile(const FileType& type) {
+    if (type.hasTextExtension)
+        return {RAFTARIUM_TEXT("FileKind", "a file in an unsupported encoding (save it as UTF-8)"), {}};
     if (type.kind != FileKind::archive || type.content == FileKind::unknown || type.content == FileKind::archive)
         return {nameOfKind(type.kind), {type.format}};
     return {RAFTARIUM_TEXT("FileKind", "an archive ({0}) that contains {1}"),

@@ -4,8 +4,8 @@
 // ZipReader reads the entries of a zip archive in order, using libzip. It never writes to the disk.
 #pragma once
 
-#include "cluster/common/archive/file_name.h"
 #include "cluster/common/archive/gzip_reader.h"
+#include "cluster/common/archive/zip_repair.h"
 
 #include <cstdint>
 #include <optional>
@@ -42,7 +42,7 @@ public:
 private:
     zip* m_zip = nullptr;
     std::uint64_t m_count = 0, m_next = 0, m_size = 0;  // m_size belongs to the current entry
-    NameEncoding m_encoding = NameEncoding::utf8;
+    RepairedZip m_repaired;                             // what m_zip reads, if the original was rejected
     bool m_damaged = false;
 };
 

@@ -16,6 +16,8 @@
 namespace raftarium::yaml {
 namespace {
 
+constexpr char kNotUtf8[] = "this text is not valid UTF-8; save the file as UTF-8";
+
 // An exception is the only way to stop the parser from an event handler.
 class RejectedDocument final : public YAML::Exception {
 public:
@@ -37,8 +39,7 @@ public:
     }
     void OnScalar(const YAML::Mark& mark, const std::string&, YAML::anchor_t anchor,
                   const std::string& value) override {
-        if (!base::isValidUtf8(value))
-            throw RejectedDocument(mark, "this text is not valid UTF-8; save the file as UTF-8");
+        if (!base::isValidUtf8(value)) throw RejectedDocument(mark, kNotUtf8);
         addLeaf(mark, anchor, {1, value.size(), 0});
     }
     void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
@@ -106,9 +107,19 @@ private:
     std::map<YAML::anchor_t, Size> m_anchors;
 };
 
+// Without this check, the library would guess another encoding from zero bytes.
+void checkEncoding(std::string_view text) {
+    const std::string_view valid = text.substr(0, base::utf8TextLength(text));
+    if (valid.size() == text.size()) return;
+    YAML::Mark mark;
+    mark.line = static_cast<int>(std::ranges::count(valid, '\n'));
+    throw RejectedDocument(mark, kNotUtf8);
+}
+
 void checkLimits(const std::string& text) {
     if (text.size() > kYamlBytesMax)
         throw RejectedDocument({}, "the file is larger than " + std::to_string(kYamlBytesMax >> 20) + " MiB");
+    checkEncoding(text);
     // The parser buffers all tokens of a [...] or {...} collection before it reports the first one.
     const auto startsNode = [](char c) { return c == '[' || c == '{' || c == ','; };
     if (static_cast<std::size_t>(std::count_if(text.begin(), text.end(), startsNode)) > kYamlNodesMax)

@@ -26,7 +26,7 @@ struct YamlDocument {
     bool isSyntaxError = false;  // `error` comes from the YAML parser
 };
 
-// Accepts UTF-8 and UTF-16, with or without a byte order mark, and any line endings.
+// Accepts UTF-8, UTF-16 with a byte order mark, and any line endings.
 YamlDocument parseYaml(std::string_view bytes);
 
 }  // namespace raftarium::yaml

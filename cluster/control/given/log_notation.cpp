@@ -415,7 +415,7 @@ base::Result<ParsedLogs> parseGivenLogs(std::string_view text) {
     for (const auto& part : absl::StrSplit(lines, '\n')) {
         ++number;
         const std::string_view typed(part.data(), part.size());
-        if (!base::isValidUtf8(typed))
+        if (base::utf8TextLength(typed) < typed.size())
             return errorAt(number,
                            {RAFTARIUM_TEXT("GivenLogs", "this is not UTF-8 text, so save the file as UTF-8"), {}});
         if (typed.starts_with("```")) continue;

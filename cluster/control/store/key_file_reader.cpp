@@ -227,10 +227,10 @@ bool RowReader::parse_error(std::size_t, const std::string&, const nlohmann::det
     if (character == "\"")
         return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "a comma or colon is missing before a string"), {}});
     if (isBinary)
-        return refuse(
-            m_text.line(),
-            {RAFTARIUM_TEXT("Control", "the file is binary. If it is a snapshot, open it in the app and click Restore"),
-             {}});
+        return refuse(m_text.line(), {RAFTARIUM_TEXT("Control",
+                                                     "the file is not UTF-8 text. If it is JSON, save it as UTF-8. If "
+                                                     "it is a snapshot, open it in the app and click Restore"),
+                                      {}});
     if (character == "/" || character == "#")
         return refuse(m_text.line(), {RAFTARIUM_TEXT("Control", "JSON does not allow comments"), {}});
     if (mentions("overflow"))

@@ -94,7 +94,7 @@ base::Text ofText(const std::string& before, const std::string& after) {
             {std::ranges::count(changes, '+', &LineChange::sign), std::ranges::count(changes, '-', &LineChange::sign)}};
 }
 
-// Returns the value if it is text in any encoding. UTF-16 is converted, and other bytes stay as they are.
+// Returns the value if it is text. UTF-16 with a byte order mark is converted, and other bytes stay as they are.
 std::optional<std::string> asText(const std::string& value) {
     if (values::looksLikeText(value)) return value;
     std::string text = base::decodeText(value);

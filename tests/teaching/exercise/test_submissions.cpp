@@ -48,27 +48,37 @@ private slots:
         expectRows({"in/a.zip/task: All goals"});
     }
 
-    void namesAreDecodedOncePerArchive() {
-        const std::string ambiguous = "\xD6\xA3\xCE\xB0";  // GBK for 郑伟, and also valid UTF-8
-        add("in/a.zip", test::writeZip({{ambiguous, m_good}, {"\xD5\xC5\xC8\xFD", m_good}}, {.fromUnix = true}));
-        add("in/b.zip", zip({{ambiguous, m_good}}));
+    void namesAreUtf8OrGb18030() {
+        add("in/a.zip", zip({{"\xD5\xC5\xC8\xFD", m_good}, {"José", m_good}}));
+        add("in/b.zip", zip({{"\x81\x5C\\task", m_good}, {"\x95\x32\x82\x36", m_good}}));  // 乗 ends with a backslash
         add("in/c.zip", test::writeZip({{"Иван", m_good}}, {.utf8Flag = true}));
         add("in/d.zip", test::writeZip({{"Иван", m_good}}, {.fromUnix = true}));
-        add("in/e.zip", zip({{"José", m_good}}));
-        expectRows({"in/a.zip/张三:", "in/a.zip/郑伟:", "in/b.zip/郑伟:", "in/c.zip/Иван:", "in/d.zip/Иван:",
-                    "in/e.zip/José:"});
+        add("in/e", m_good);
+        std::filesystem::rename("in/e", "in/e\xD5\xC5");
+        expectRows({"in/a.zip/José: All goals", "in/a.zip/张三: All goals", "in/b.zip/乗/task: All goals",
+                    "in/b.zip/𠀀: All goals", "in/c.zip/Иван: All goals", "in/d.zip/Иван: All goals",
+                    "in/e张: All goals"});
     }
 
-    void westernNamesAreInCodePage437() {
-        const std::string mueller = "M\x81ller";  // also valid GBK
-        add("in/a.zip", zip({{mueller, m_good}, {"Jos\x82", m_good}, {"Wei\xE1", m_good}, {"N\xA3\xA4\x65z", m_good}}));
-        add("in/b.zip", zip({{"\x86\x92", m_good}, {"\xD5\xC5\xC8\xFD", m_good}}));  // a rare character, and 张三
-        add("in/c.zip", zip({{"\xE1\xA1", m_good}}));
-        add("in/d.zip", zip({{"A\xA3\xA8\xA3\xA9", m_good}}));
-        add("in/e", m_good);
-        std::filesystem::rename("in/e", "in/e" + mueller);
-        expectRows({"in/a.zip/José:", "in/a.zip/Müller:", "in/a.zip/Núñez:", "in/a.zip/Weiß:", "in/b.zip/啋:",
-                    "in/b.zip/张三:", "in/c.zip/帷:", "in/d.zip/A（）:", "in/eMüller:"});
+    void namesInOtherEncodingsAreEscaped() {
+        add("in/a.zip", zip({{"Jos\x82", m_good}, {"b\xFF\\task", m_good}}));
+        add("in/b", m_good);
+        std::filesystem::rename("in/b", "in/b\xFF");
+        expectRows({R"(in/a.zip/Jos\x82: All goals)", R"(in/a.zip/b\xff/task: All goals)", R"(in/b\xff: All goals)"});
+        QVERIFY(copySubmission({"in"}, R"(in/a.zip/Jos\x82)", "escaped").ok());
+    }
+
+    void aWrongUtf8FlagDoesNotStopGrading() {
+        const auto flagged = [this](bool zip64) {
+            return test::writeZip({{"good", m_good}, {"x\xFF", m_good}, {"\xD5\xC5\xC8\xFD", m_good}},
+                                  {.zip64 = zip64, .utf8Flag = true});
+        };
+        add("in/a.zip", flagged(false));
+        add("in/b.zip", zip({{"c.zip", flagged(true)}}));
+        expectRows({"in/a.zip/good: All goals", R"(in/a.zip/x\xff: All goals)", "in/a.zip/张三: All goals",
+                    "in/b.zip/c.zip/good: All goals", R"(in/b.zip/c.zip/x\xff: All goals)",
+                    "in/b.zip/c.zip/张三: All goals"});
+        QVERIFY2(fixtures::load("in/a.zip") == flagged(false), "the student's file must not change");
     }
 
     void linksAndPipesDoNotStopTheWalk() {
