@@ -36,6 +36,9 @@ struct ClusterStatus {
     std::uint64_t diskBytes = 0;              // allocated on disk
     std::string problem;  // why this cluster cannot be used or asked, for instance a damaged spec file
     clock::ClockPtr clock = clock::ClusterClock::realTime();  // the same as Cluster::clock()
+
+    // True if a supervisor runs but could not be queried. The nodes are then `unreachable`, and `problem` says why.
+    bool isUnknown() const { return running && !problem.empty(); }
 };
 
 }  // namespace raftarium::control

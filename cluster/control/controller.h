@@ -104,8 +104,10 @@ base::Result<ClusterSpec> createCluster(const CreateOptions& options);    // dir
 base::Result<std::unique_ptr<Cluster>> openCluster(const std::string& name, const std::string& nodeProgram,
                                                    bool rewindable = false);
 std::optional<base::Error> whyNotRewindable(const ClusterSpec& spec);
-// Only joins; Errc::unavailable if no supervisor runs.
+// Only joins; Errc::unavailable if no supervisor runs, and Errc::unimplemented if it is of another version.
 base::Result<std::unique_ptr<Cluster>> joinCluster(const std::string& name);
+// Stops the cluster if its supervisor is of another version, which cannot be joined. Returns false if it is not.
+base::Result<bool> stopIfOtherVersion(const std::string& name);
 // A new cluster `to` with the data that `from` has now (spec/copy_cluster.h), whether that runs or not. Starts nothing.
 base::Status forkCluster(const std::string& from, const std::string& to);
 base::Status destroyCluster(const std::string& name);  // refused while it runs

@@ -273,9 +273,7 @@ base::Error noClock(const ClusterSpec& cluster) {
             {RAFTARIUM_TEXT("Control", "a remote cluster follows real time and cannot be paused"), {}});
     return base::sayError(
         Errc::unimplemented,
-        {RAFTARIUM_TEXT("Control",
-                        "cluster {0} follows real time, because it was started with etcd nodes or by an older version "
-                        "of Raftarium"),
+        {RAFTARIUM_TEXT("Control", "cluster {0} follows real time, because it was started with etcd nodes"),
          {cluster.name}});
 }
 

@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// What a supervisor answers to other programs, also to older ones, and whom it asks about keys. No process is started.
+// What a supervisor answers to other programs, and whom it asks about keys. No process is started.
 #include "cluster/control/socket/supervisor_protocol.h"
 #include "cluster/control/store/import_keys.h"
 #include "cluster/control/store/servers.h"
@@ -22,8 +22,7 @@ class TestControlRequests : public QObject {
 private slots:
     void init() {
         m_said.clear();
-        m_asked = {"/home/ada",
-                   [this](const Action& action, const std::string& by) -> base::Result<ActionOutcome> {
+        m_asked = {[this](const Action& action, const std::string& by) -> base::Result<ActionOutcome> {
                        m_said.push_back(by + ": " + wordsOf(action));
                        ActionOutcome outcome;
                        outcome.keys = 3;
@@ -42,18 +41,20 @@ private slots:
         QVERIFY(outcome.ok());
         QCOMPARE(outcome->keys, std::int64_t{3});
         QCOMPARE(outcome->keysSkipped, std::int64_t{2});
-        // An older supervisor says less.
-        const auto older = outcomeFromJson({{"node", "n6"}, {"revision", 7}, {"keyDeleted", true}});
-        QVERIFY(older.ok());
-        QCOMPARE(older->keysSkipped, std::int64_t{0});
     }
 
-    // Programs of before let the supervisor read the file.
-    void aRelativePathIsThatOfWhoAsks() {
-        ask({{"op", "apply"}, {"by", "old"}, {"action", actionToJson(ImportKeys{"k.json"})}});
-        ask({{"op", "apply"}, {"by", "old"}, {"action", actionToJson(ImportKeys{"/tmp/k.json"})}});
-        QCOMPARE(m_said,
-                 (std::vector<std::string>{"old: import-keys /home/ada/k.json", "old: import-keys /tmp/k.json"}));
+    void aRequestForConfirmationKeepsItsCode() {
+        m_asked.apply = [](const Action&, const std::string&) -> base::Result<ActionOutcome> {
+            return base::Error{base::Errc::needsConfirmation, "confirm"};
+        };
+        const json response = ask({{"op", "apply"}, {"action", actionToJson(KillNode{"n2"})}});
+        QCOMPARE(readAnswer(response.dump()).error().code, base::Errc::needsConfirmation);
+    }
+
+    // Other versions send this request, so its meaning must never change.
+    void theStopRequestStopsTheCluster() {
+        QVERIFY(ask(json::parse(kStopRequest)).contains("ok"));
+        QCOMPARE(m_said, std::vector<std::string>{"raftariumctl: " + wordsOf(StopAll{})});
     }
 
     void whatOthersDidIsHeardOf() {

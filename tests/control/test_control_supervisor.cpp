@@ -171,21 +171,64 @@ private slots:
         QVERIFY2(destroyed.ok(), destroyed.ok() ? "" : destroyed.error().text.c_str());
     }
 
-    void aSupervisorOfAnotherVersionIsNamed() {
+    void aSupervisorOfAnotherVersionCanOnlyBeStopped_data() {
+        QTest::addColumn<int>("version");
+        QTest::newRow("older") << 2;
+        QTest::newRow("newer") << kSupervisorProtocol + 1;
+    }
+    void aSupervisorOfAnotherVersionCanOnlyBeStopped() {
+        QFETCH(int, version);
         const std::string path = m_directory->filePath("other").toStdString();
         const auto listener = listenUnix(path);
         QVERIFY(listener.ok());
         auto lock = ClusterLock::acquire(m_spec.directory);
         QVERIFY(lock.ok() && lock->publish(path).ok());
+        std::vector<std::string> requests;
         std::thread other([&] {
-            const Fd connection(::accept(listener->get(), nullptr, nullptr));
-            sendAll(connection.get(), "{\"supervisor\":1,\"cluster\":\"demo\"}\n");
+            while (const Fd connection = Fd(::accept(listener->get(), nullptr, nullptr))) {
+                sendAll(connection.get(), "{\"supervisor\":" + std::to_string(version) + ",\"cluster\":\"demo\"}\n");
+                if (std::string line; LineReader(connection.get()).next(line)) {
+                    requests.push_back(line);
+                    sendAll(connection.get(), "{\"ok\":true}\n");
+                }
+            }
         });
         const auto joined = joinCluster("demo");
+        const auto opened = openClusterWith("demo", node(), m_recorder->access());
+        const base::Status destroyed = destroyCluster("demo");
+        const ClusterStatus listed = listClusters()->at(0);
+        const auto stopped = stopIfOtherVersion("demo");
+        ::shutdown(listener->get(), SHUT_RDWR);
         other.join();
-        QVERIFY(!joined.ok());
+
+        QVERIFY(!joined.ok() && !opened.ok() && !destroyed.ok());
         QCOMPARE(joined.error().code, base::Errc::unimplemented);
-        QVERIFY(joined.error().text.find("by another version") != std::string::npos);
+        const std::string error = joined.error().text;
+        QVERIFY(error.contains("by another version") && error.contains("raftariumctl cluster stop --cluster demo"));
+        QCOMPARE(opened.error().text, error);
+        QCOMPARE(destroyed.error().text, error);
+        QCOMPARE(listed.problem, error);
+        QVERIFY(listed.isUnknown() && listed.nodes.at(0).process == ProcessState::unreachable);
+        QVERIFY(stopped.ok() && *stopped);
+        QCOMPARE(requests,
+                 std::vector<std::string>{R"({"op":"apply","by":"raftariumctl","action":{"action":"stopAll"}})"});
+    }
+
+    void aSupervisorOfThisVersionIsNotStoppedAsAnother() {
+        const auto owner = openClusterWith("demo", node(), m_recorder->access());
+        const auto stopped = stopIfOtherVersion("demo");
+        QVERIFY(owner.ok() && stopped.ok() && !*stopped);
+        QVERIFY(ClusterLock::holder(m_spec.directory).held);
+    }
+
+    void theNodesOfAFrozenSupervisorAreNotListedAsStopped() {
+        const std::string path = m_directory->filePath("frozen").toStdString();
+        const auto listener = listenUnix(path);
+        auto lock = ClusterLock::acquire(m_spec.directory);
+        QVERIFY(listener.ok() && lock.ok() && lock->publish(path).ok());
+        const ClusterStatus listed = listClusters()->at(0);
+        QVERIFY(listed.isUnknown() && listed.nodes.at(0).process == ProcessState::unreachable);
+        QVERIFY2(listed.problem.contains("is not responding"), listed.problem.c_str());
     }
 
     // Errors are data on both sides, so that the app can say them in its language.
@@ -315,8 +358,8 @@ private slots:
             return outcome;
         };
         const std::string path = m_directory->filePath("work").toStdString();
-        const auto socket = SupervisorSocket::listen(path, "demo", [&](const std::string& request, const std::string&) {
-            return answer(cluster, request, {{}, work, {}});
+        const auto socket = SupervisorSocket::listen(path, "demo", [&](const std::string& request) {
+            return answer(cluster, request, {work, {}});
         });
         QVERIFY(socket.ok());
         const auto guest = RemoteCluster::join(m_spec, path);

@@ -282,13 +282,26 @@ private slots:
         QVERIFY(!control::auditParkedRun(m_spec.directory, disks).ok());
     }
 
-    void onlyAConfirmationIsSentAsExists() {
-        using base::Errc;
-        const base::Status asks = control::rewindStatusToProtocol(base::Error{Errc::needsConfirmation, {}});
-        QCOMPARE(asks.error().code, Errc::exists);
-        QCOMPARE(control::rewindStatusFromProtocol(asks).error().code, Errc::needsConfirmation);
-        const base::Status failed = control::rewindStatusToProtocol(base::Error{Errc::exists, {}});
-        QCOMPARE(control::rewindStatusFromProtocol(failed).error().code, Errc::ioError);
+    void storedCutoffReasonsAreMigrated() {
+        constexpr base::Nanoseconds kNs = base::kSecond;
+        const std::pair<std::uint32_t, const char*> reasons[] = {
+            {2, "another program changed a member's address or started its own node"},
+            {3, "the leader sent a snapshot"},
+            {4, "a node was defragmented"},
+            {5, "another program froze a node for too long"},
+            {11, "a node ran out of disk space"}};
+        const QTemporaryDir folder;
+        const std::string file = folder.filePath("run").toStdString();
+        for (const auto& [number, text] : reasons) {
+            run::v1::Run stored;
+            QVERIFY(stored.ParseFromString(control::encodeRun({1, kNs, kNs, kNs})));
+            stored.set_cutoff_ns(kNs);
+            stored.set_cutoff_reason(number);
+            std::ofstream(file) << stored.SerializeAsString();
+            const auto read = control::readRun(file);
+            QVERIFY(read.ok() && read->cutoff);
+            QCOMPARE(control::cutoffText(read->cutoff->reason).english(), std::string(text));
+        }
     }
 
     void inputsAndDigestsAreOrdered() {

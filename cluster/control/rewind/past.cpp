@@ -4,6 +4,7 @@
 #include "cluster/control/rewind/past.h"
 
 #include "cluster/common/clock/clock_file.h"
+#include "cluster/control/rewind/cutoff_migration.h"
 
 #include <absl/strings/str_format.h>
 
@@ -17,7 +18,6 @@ std::string secondsText(base::Nanoseconds sinceOriginNs) {
 
 namespace {
 
-// An older supervisor sends no differences.
 base::Text runTitle(const std::string& customTitle, const base::Text& difference) {
     if (!customTitle.empty()) return {RAFTARIUM_TEXT("Control", "{0}"), {customTitle}};
     return *difference.pattern.source == 0 ? base::Text{RAFTARIUM_TEXT("Branch", "untitled"), {}} : difference;
@@ -32,15 +32,12 @@ base::Text currentRunTitle(const Past& past, const Branch& comparedWith) {
 }
 
 base::Text cutoffText(Cutoff::Reason reason) {
+    if (auto migrated = migrateCutoffReason(reason)) return std::move(*migrated);
     using enum Cutoff::Reason;
     switch (reason) {
         case membershipChange:
             return {RAFTARIUM_TEXT("Control", "another program changed a member's address or started its own node"),
                     {}};
-        case snapshotTransfer:  // only older versions had this reason and the next
-            return {RAFTARIUM_TEXT("Control", "the leader sent a snapshot"), {}};
-        case defragmentation:
-            return {RAFTARIUM_TEXT("Control", "a node was defragmented"), {}};
         case frozenNode:
             return {RAFTARIUM_TEXT("Control", "another program froze a node for too long"), {}};
         case load:

@@ -17,13 +17,11 @@ namespace raftarium::control {
 
 // A Cutoff is the last moment that can be repeated. The cluster has run on its ordinary clock since then.
 struct Cutoff {
-    // Saved runs contain these numbers.
+    // Saved runs contain these numbers. 3 and 4 must not be reused: see cutoff_migration.h.
     enum class Reason : std::uint8_t {
         notRewindable = 1,
         membershipChange,
-        snapshotTransfer,
-        defragmentation,
-        frozenNode,
+        frozenNode = 5,
         load,
         replacedData,
         stuckNode,

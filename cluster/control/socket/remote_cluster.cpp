@@ -35,6 +35,7 @@ using nlohmann::json;
 
 // Longer than the slowest call: stopping nodes that ignore SIGTERM, settings of nodes that do not answer.
 constexpr std::chrono::seconds kAnswerWithin{60};
+constexpr std::chrono::seconds kGreetingWithin{5};  // a supervisor greets at once, however busy its cluster is
 constexpr std::chrono::hours kManyKeysWithin{1};  // a supervisor that ends closes the socket sooner
 
 base::Error gone(const std::string& cluster) {
@@ -57,7 +58,51 @@ std::chrono::seconds answerWithin(const Action& action) {
     return many ? kManyKeysWithin : kAnswerWithin;
 }
 
+// Zero means no timeout.
+void setReadTimeout(const Fd& socket, std::chrono::seconds within) {
+    const timeval limit{.tv_sec = within.count(), .tv_usec = 0};
+    ::setsockopt(socket.get(), SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
+}
+
+// Leaves `within` as the socket's timeout.
+base::Result<std::string> readSupervisorLine(const Fd& socket, LineReader& reader, const std::string& cluster,
+                                             std::chrono::seconds within) {
+    setReadTimeout(socket, within);
+    errno = 0;
+    if (std::string line; reader.next(line)) return line;
+    return errno == EAGAIN ? unanswered(cluster, within) : gone(cluster);
+}
+
+base::Status readGreeting(const Fd& socket, LineReader& reader, const std::string& cluster,
+                          std::chrono::seconds within) {
+    const auto line = readSupervisorLine(socket, reader, cluster, within);
+    return line ? checkGreeting(*line, cluster) : base::Status(line.error());
+}
+
 }  // namespace
+
+std::optional<base::Error> RemoteCluster::versionError(const std::string& name, const std::string& socket) {
+    if (socket.empty()) return std::nullopt;
+    const auto connection = connectUnix(socket);
+    if (!connection) return std::nullopt;
+    LineReader reader(connection->get());
+    const base::Status greeted = readGreeting(*connection, reader, name, kGreetingWithin);
+    if (greeted || greeted.error().code != base::Errc::unimplemented) return std::nullopt;
+    return greeted.error();
+}
+
+base::Status RemoteCluster::stopAnyVersion(const std::string& name, const std::string& socket) {
+    const auto connection = connectUnix(socket);
+    if (!connection) return gone(name);
+    LineReader reader(connection->get());
+    const base::Status greeted = readGreeting(*connection, reader, name, kGreetingWithin);
+    if (!greeted && greeted.error().code != base::Errc::unimplemented) return greeted;
+    if (!sendAll(connection->get(), std::string(kStopRequest) + '\n')) return gone(name);
+    const auto line = readSupervisorLine(*connection, reader, name, kAnswerWithin);
+    if (!line) return line.error();
+    const auto response = readAnswer(*line);
+    return response ? base::Status() : base::Status(response.error());
+}
 
 base::Result<std::unique_ptr<Cluster>> RemoteCluster::join(const ClusterSpec& spec, const std::string& socket) {
     std::unique_ptr<RemoteCluster> cluster(new RemoteCluster(spec, socket));
@@ -80,11 +125,11 @@ base::Status RemoteCluster::subscribe() {
     if (!socket) return socket.error();
     m_subscription = std::move(*socket);
     auto reader = std::make_shared<LineReader>(m_subscription.get());
+    if (auto greeted = readGreeting(m_subscription, *reader, m_spec.name, kGreetingWithin); !greeted) return greeted;
     std::string line;
-    if (!reader->next(line)) return gone(m_spec.name);
-    if (auto greeted = checkGreeting(line, m_spec.name); !greeted) return greeted;
     if (!sendAll(m_subscription.get(), toLine({{"op", "subscribe"}})) || !reader->next(line)) return gone(m_spec.name);
     if (auto accepted = readAnswer(line); !accepted) return accepted.error();
+    setReadTimeout(m_subscription, {});
     m_reader = std::thread([this, reader] {
         std::string event;
         const auto noteEchoes = [this](std::uint64_t count) {
@@ -102,11 +147,9 @@ base::Status RemoteCluster::subscribe() {
     return {};
 }
 
-// An older supervisor does not know the request, and its cluster follows real time.
 base::Status RemoteCluster::openClock() {
     const auto answer = call({{"op", "clock"}});
-    if (!answer)
-        return answer.error().code == base::Errc::unimplemented ? base::Status() : base::Status(answer.error());
+    if (!answer) return answer.error();
     const json file = answer->value("file", json());
     if (!file.is_string() || file.get<std::string>().empty()) return {};
     auto opened = clock::ClusterClock::open(file.get<std::string>());
@@ -120,12 +163,9 @@ base::Result<json> RemoteCluster::call(const json& request) { return call(reques
 base::Result<json> RemoteCluster::call(const json& request, std::chrono::seconds within) {
     auto socket = connectUnix(m_path);
     if (!socket) return gone(m_spec.name);
-    const timeval limit{.tv_sec = within.count(), .tv_usec = 0};
-    ::setsockopt(socket->get(), SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
     LineReader reader(socket->get());
+    if (auto greeted = readGreeting(*socket, reader, m_spec.name, within); !greeted) return greeted.error();
     std::string line;
-    if (!reader.next(line)) return gone(m_spec.name);
-    if (auto greeted = checkGreeting(line, m_spec.name); !greeted) return greeted.error();
     json sent = request;
     if (client::Receipt::current().isAwaited()) sent["receipt"] = true;
     if (!sendAll(socket->get(), toLine(sent))) return gone(m_spec.name);
@@ -169,16 +209,16 @@ ClusterStatus RemoteCluster::status() {
     }
     ClusterStatus out;
     out.spec = m_spec;
-    for (const NodeSpec& node : m_spec.nodes) {
-        out.nodes.push_back({node, observe::ProcessState::stopped, 0, "", logFile(m_spec.directory, node.name)});
-    }
+    out.running = status.error().code != base::Errc::unavailable;  // the nodes exit with their supervisor
+    const auto state = out.running ? observe::ProcessState::unreachable : observe::ProcessState::stopped;
+    for (const NodeSpec& node : m_spec.nodes)
+        out.nodes.push_back({node, state, 0, "", logFile(m_spec.directory, node.name)});
     out.diskBytes = diskUse(m_spec.directory);
     out.problem = status.error().text;
     return out;
 }
 
-// The supervisor hears of it afterwards, so that it stands among the actions taken. An older one does not know how to
-// listen to that; the keys are written all the same.
+// The supervisor is notified afterward, so that it lists the action among those taken.
 base::Result<ActionOutcome> RemoteCluster::performHere(const Action& action) {
     auto now = askStatus();
     if (!now) return now.error();
@@ -225,7 +265,7 @@ base::Result<std::vector<observe::Message>> RemoteCluster::held() {
     return messagesFromJson(answer->value("messages", json::array()));
 }
 
-// An older supervisor rejects the report, and then only this handle's observer gets it.
+// If the supervisor has exited, only this handle's observer gets the report.
 void RemoteCluster::reportClient(const observe::Event& status) {
     json request = base::parseLimitedJson<json>(encodeEvent(status));
     if (!request.is_object()) return;
@@ -233,7 +273,6 @@ void RemoteCluster::reportClient(const observe::Event& status) {
     if (!call(request)) m_events.post(status);
 }
 
-// An older supervisor does not know this operation.
 base::Nanoseconds RemoteCluster::stampClientEvent(bool isRequest) {
     const auto answer = call({{"op", "stamp"}, {"request", isRequest}});
     const json stamp = answer ? answer->value("stampNs", json()) : json();
@@ -242,7 +281,6 @@ base::Nanoseconds RemoteCluster::stampClientEvent(bool isRequest) {
 
 base::Result<Past> RemoteCluster::past() {
     const auto answer = call({{"op", "past"}}, kManyKeysWithin);
-    if (!answer && answer.error().code == base::Errc::unimplemented) return Past();  // an older supervisor
     if (!answer) return answer.error();
     return pastFromJson(answer->value("past", json()));
 }
@@ -253,11 +291,11 @@ base::Status RemoteCluster::callAndWait(const json& request) {
 }
 
 base::Status RemoteCluster::rewind(const RewindRequest& request) {
-    if (request.restart) return callAndWait({{"op", "restart"}});  // an older supervisor would ignore a new field
-    return rewindStatusFromProtocol(callAndWait({{"op", "rewind"},
-                                                 {"toNs", request.toNs},
-                                                 {"branch", request.branch},
-                                                 {"mayUndoOthersWrites", request.mayUndoOthersWrites}}));
+    return callAndWait({{"op", "rewind"},
+                        {"toNs", request.toNs},
+                        {"branch", request.branch},
+                        {"mayUndoOthersWrites", request.mayUndoOthersWrites},
+                        {"restart", request.restart}});
 }
 
 base::Status RemoteCluster::deleteBranch(int number) {

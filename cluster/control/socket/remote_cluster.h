@@ -15,6 +15,7 @@
 #include <cstdint>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
 
@@ -23,6 +24,10 @@ namespace raftarium::control {
 class RemoteCluster final : public Cluster {
 public:
     static base::Result<std::unique_ptr<Cluster>> join(const ClusterSpec& spec, const std::string& socket);
+    // Returns the error that join() gives if the supervisor is of another version, and otherwise nothing.
+    static std::optional<base::Error> versionError(const std::string& name, const std::string& socket);
+    // Stops the nodes and their supervisor, whichever version it is.
+    static base::Status stopAnyVersion(const std::string& name, const std::string& socket);
     ~RemoteCluster() override;
 
     ClusterStatus status() override;

@@ -10,14 +10,6 @@
 
 namespace raftarium::control {
 
-namespace {
-
-base::Text optionalTextIn(const nlohmann::json& object, const char* name) {
-    return object.contains(name) ? textFromJson(object.at(name)).value_or(base::Text()) : base::Text();
-}
-
-}  // namespace
-
 nlohmann::json pastToJson(const Past& past) {
     nlohmann::json object{
         {"rewindable", past.rewindable}, {"seed", past.seed},           {"originNs", past.originNs},
@@ -50,7 +42,7 @@ base::Result<Past> pastFromJson(const nlohmann::json& object) {
         object.at("resumed").get_to(past.resumed);
         object.at("keptBranch").get_to(past.keptBranch);
         object.at("recording").get_to(past.recording);
-        past.customTitle = object.value("customTitle", std::string());  // an older supervisor sends no titles
+        object.at("customTitle").get_to(past.customTitle);
         if (const auto cutoff = object.find("cutoff"); cutoff != object.end())
             past.cutoff = {cutoff->at("atNs").get<base::Nanoseconds>(), cutoff->at("reason").get<Cutoff::Reason>()};
         for (const nlohmann::json& stored : object.at("branches")) {
@@ -62,9 +54,9 @@ base::Result<Past> pastFromJson(const nlohmann::json& object) {
             stored.at("endNs").get_to(branch.endNs);
             stored.at("seed").get_to(branch.seed);
             stored.at("directory").get_to(branch.directory);
-            branch.difference = optionalTextIn(stored, "difference");
-            branch.currentRunDifference = optionalTextIn(stored, "currentRunDifference");
-            branch.customTitle = stored.value("customTitle", std::string());
+            branch.difference = textFromJson(stored.at("difference")).value_or(base::Text());
+            branch.currentRunDifference = textFromJson(stored.at("currentRunDifference")).value_or(base::Text());
+            stored.at("customTitle").get_to(branch.customTitle);
         }
         return past;
     } catch (const nlohmann::json::exception& error) {
@@ -72,23 +64,6 @@ base::Result<Past> pastFromJson(const nlohmann::json& object) {
             base::Errc::internal,
             {RAFTARIUM_TEXT("Control", "cannot read the supervisor's response: {0}"), {error.what()}});
     }
-}
-
-base::Status rewindStatusToProtocol(const base::Status& status) {
-    if (status) return status;
-    base::Error error = status.error();
-    if (error.code == base::Errc::exists)
-        error.code = base::Errc::ioError;
-    else if (error.code == base::Errc::needsConfirmation)
-        error.code = base::Errc::exists;
-    return error;
-}
-
-base::Status rewindStatusFromProtocol(const base::Status& status) {
-    if (status || status.error().code != base::Errc::exists) return status;
-    base::Error error = status.error();
-    error.code = base::Errc::needsConfirmation;
-    return error;
 }
 
 std::optional<base::Result<nlohmann::json>> answerRewindRequest(Cluster& cluster, const nlohmann::json& request) {
@@ -100,16 +75,13 @@ std::optional<base::Result<nlohmann::json>> answerRewindRequest(Cluster& cluster
         return past ? Response(nlohmann::json{{"ok", true}, {"past", pastToJson(*past)}}) : Response(past.error());
     }
     if (op == "rewind")
-        status = rewindStatusToProtocol(
-            cluster.rewind({request.at("toNs").get<base::Nanoseconds>(), request.at("branch").get<int>(),
-                            request.at("mayUndoOthersWrites").get<bool>()}));
+        status = cluster.rewind({request.at("toNs").get<base::Nanoseconds>(), request.at("branch").get<int>(),
+                                 request.at("mayUndoOthersWrites").get<bool>(), request.at("restart").get<bool>()});
     else if (op == "deleteBranch")
         status = cluster.deleteBranch(request.at("number").get<int>());
     else if (op == "renameBranch")
         status = cluster.renameBranch(request.at("number").get<int>(),
                                       base::bytesOfText(request.at("title").get<std::string>()).value_or(""));
-    else if (op == "restart")
-        status = cluster.rewind({.restart = true});
     else if (op == "save")
         status = cluster.saveSituation(base::bytesOfText(request.at("file").get<std::string>()).value_or(""));
     else

@@ -7,7 +7,6 @@
 #include "cluster/common/base/coding.h"
 #include "cluster/common/base/json_limits.h"
 #include "cluster/common/telemetry/codec.h"
-#include "cluster/common/telemetry/old_summaries.h"
 #include "cluster/control/client/receipt.h"
 #include "cluster/control/engine.h"
 #include "cluster/control/progress.h"
@@ -21,7 +20,6 @@
 #include <nlohmann/json.hpp>
 
 #include <array>
-#include <filesystem>
 #include <memory>
 #include <utility>
 
@@ -32,7 +30,7 @@ using base::Errc;
 using nlohmann::json;
 using observe::ProcessState;
 
-constexpr std::array<std::pair<Errc, const char*>, 12> kCodes{{{Errc::invalidArgument, "invalidArgument"},
+constexpr std::array<std::pair<Errc, const char*>, 13> kCodes{{{Errc::invalidArgument, "invalidArgument"},
                                                                {Errc::notFound, "notFound"},
                                                                {Errc::exists, "exists"},
                                                                {Errc::outOfRange, "outOfRange"},
@@ -43,7 +41,8 @@ constexpr std::array<std::pair<Errc, const char*>, 12> kCodes{{{Errc::invalidArg
                                                                {Errc::noSpace, "noSpace"},
                                                                {Errc::aborted, "aborted"},
                                                                {Errc::unimplemented, "unimplemented"},
-                                                               {Errc::internal, "internal"}}};
+                                                               {Errc::internal, "internal"},
+                                                               {Errc::needsConfirmation, "needsConfirmation"}}};
 
 constexpr std::array<std::pair<ProcessState, const char*>, 5> kStates{{{ProcessState::stopped, "stopped"},
                                                                        {ProcessState::starting, "starting"},
@@ -87,8 +86,8 @@ observe::LinkFaults linkFromJson(const json& object) {
     link.delayNs = object.at("delayNs").get<std::int64_t>();
     link.jitterNs = object.at("jitterNs").get<std::int64_t>();
     link.dropShare = object.at("dropShare").get<double>();
-    link.duplicateShare = object.value("duplicateShare", 0.0);
-    link.hold = object.value("hold", false);
+    link.duplicateShare = object.at("duplicateShare").get<double>();
+    link.hold = object.at("hold").get<bool>();
     return link;
 }
 
@@ -172,15 +171,15 @@ json outcomeToJson(const ActionOutcome& outcome) {
 base::Result<ActionOutcome> outcomeFromJson(const json& object) {
     try {
         std::vector<base::Text> notes;
-        for (const json& note : object.value("notes", json::array()))
+        for (const json& note : object.at("notes"))
             if (auto text = textFromJson(note)) notes.push_back(std::move(*text));
         return ActionOutcome{object.at("node").get<std::string>(),
                              object.at("revision").get<std::int64_t>(),
                              object.at("keyDeleted").get<bool>(),
-                             object.value("keys", std::int64_t{0}),
-                             object.value("sentOnce", std::int64_t{0}),
-                             object.value("keysSkipped", std::int64_t{0}),
-                             object.value("noEvent", false),
+                             object.at("keys").get<std::int64_t>(),
+                             object.at("sentOnce").get<std::int64_t>(),
+                             object.at("keysSkipped").get<std::int64_t>(),
+                             object.at("noEvent").get<bool>(),
                              std::move(notes)};
     } catch (const json::exception& error) {
         return base::sayError(
@@ -246,17 +245,11 @@ base::Result<ClusterStatus> statusFromJson(const json& object) {
                                     nodes[i].at("pid").get<int>(), nodes[i].at("text").get<std::string>(),
                                     nodes[i].at("logFile").get<std::string>()});
             NodeStatus& node = status.nodes.back();
-            node.version = nodes[i].value("version", std::string());
-            node.message = nodes[i].contains("message") ? nodes[i]["message"].get<std::string>()
-                                                        : telemetry::parseOldProcessMessage(node.text);
-        }
-        for (std::size_t i = 0; i < nodes.size(); ++i) {
-            if (!nodes[i].contains("said") || nodes[i]["said"].is_null()) continue;
-            if (auto said = textFromJson(nodes[i]["said"])) status.nodes[i].said = std::move(*said);
-        }
-        for (std::size_t i = 0; i < nodes.size(); ++i) {
-            const json disk = nodes[i].value("disk", json::object());
-            status.nodes[i].disk = {disk.value("syncDelayNs", std::int64_t{0}), disk.value("failNext", false)};
+            nodes[i].at("version").get_to(node.version);
+            nodes[i].at("message").get_to(node.message);
+            nodes[i].at("disk").at("syncDelayNs").get_to(node.disk.syncDelayNs);
+            nodes[i].at("disk").at("failNext").get_to(node.disk.failNext);
+            if (nodes[i].contains("said")) node.said = textFromJson(nodes[i]["said"]).value_or(base::Text());
         }
         for (const json& link : object.at("faults")) status.faults.push_back(linkFromJson(link));
         return status;
@@ -342,8 +335,8 @@ base::Status checkGreeting(const std::string& line, const std::string& cluster) 
     if (object["supervisor"] == kSupervisorProtocol) return {};
     return base::sayError(Errc::unimplemented,
                           {RAFTARIUM_TEXT("Control",
-                                          "cluster {0} is supervised by another version of Raftarium: stop the cluster "
-                                          "with that version, then reopen the cluster"),
+                                          "cluster {0} is supervised by another version of Raftarium: stop it with "
+                                          "'raftariumctl cluster stop --cluster {0}', then start it again"),
                            {cluster}});
 }
 
@@ -363,11 +356,7 @@ std::string answer(Cluster& cluster, const std::string& request, const Asked& as
         if (op == "apply") {
             auto action = actionFromJson(object.at("action"));
             if (!action) return errorLine(action.error());
-            // Programs of before read no file themselves.
-            if (auto* import = std::get_if<ImportKeys>(&*action); import != nullptr && !asked.folder.empty())
-                import->file = std::filesystem::path(asked.folder) / import->file;
             const ActingAs caller({object.value("user", std::string()), object.value("password", std::string())});
-            // Older programs take the first line for the answer.
             std::optional<ProgressTold> silent;
             if (!object.value("progress", false)) silent.emplace(Progress());
             const auto outcome = asked.apply(*action, object.value("by", std::string()));
@@ -398,8 +387,8 @@ std::string answer(Cluster& cluster, const std::string& request, const Asked& as
         }
         if (const auto response = answerRewindRequest(cluster, object))
             return *response ? toLine(**response) : errorLine(response->error());
-        return errorLine({Errc::unimplemented, "the supervisor does not support the operation \"" + op.substr(0, 40) +
-                                                   "\": it may be an older version; restart it"});
+        return errorLine(
+            {Errc::unimplemented, "the supervisor does not support the operation \"" + op.substr(0, 40) + "\""});
     } catch (const json::exception& error) {
         return errorLine({Errc::invalidArgument, std::string("bad request: ") + error.what()});
     }

@@ -3,7 +3,7 @@
 
 // What is said on the supervisor's socket: one JSON object a line.
 //
-//   supervisor, first   {"supervisor":2,"cluster":"demo"}
+//   supervisor, first   {"supervisor":3,"cluster":"demo"}
 //   client              {"op":"apply","by":"raftariumctl","action":{...}}   one request a connection
 //                       with "user":"ada","password":"..." where the cluster checks users
 //                       with "progress":true it is told how far that is, and may end it by shutting its side of the
@@ -17,10 +17,13 @@
 //   client              {"op":"status"} {"op":"held"}         answered with "status":{...}, "messages":[...]
 //                       {"error":{"code":"notFound","text":"there is no node ..."}}
 //   client              {"op":"mark"}                         answered with "marker":{...}, see event_marker.h
-//   client              "past", "rewind", "restart", "deleteBranch", "renameBranch", "save": see rewind_protocol.h
+//   client              "past", "rewind", "deleteBranch", "renameBranch", "save": see rewind_protocol.h
 //   client              {"op":"subscribe"}                    then, until the cluster is stopped:
 //   supervisor          {"event":{...}}: a TraceRecord of trace.proto in protobuf's JSON form
 //   subscriber          {"echo":true}                         comes back after the events that were sent before it
+//
+// Raise kSupervisorProtocol with every change, because both sides must have the same version. Only the greeting and
+// kStopRequest never change, so that any version can stop any other.
 #pragma once
 
 #include "cluster/common/base/result.h"
@@ -35,7 +38,8 @@
 
 namespace raftarium::control {
 
-inline constexpr int kSupervisorProtocol = 2;
+inline constexpr int kSupervisorProtocol = 3;
+inline constexpr char kStopRequest[] = R"({"op":"apply","by":"raftariumctl","action":{"action":"stopAll"}})";
 inline constexpr char kEchoLine[] = R"({"echo":true})";
 
 const char* processStateName(observe::ProcessState state);
@@ -60,7 +64,6 @@ base::Status checkGreeting(const std::string& line, const std::string& cluster);
 
 // Does what a request asks and gives the answer. A bad request gets an error and changes nothing.
 struct Asked {
-    std::string folder;  // where the program that asks runs: relative paths begin there
     // Does an action for the program `by`; called on the caller's thread.
     std::function<base::Result<ActionOutcome>(const Action& action, const std::string& by)> apply;
     // That program has done it by itself.

@@ -12,8 +12,6 @@
 
 #include <cerrno>
 #include <chrono>
-#include <filesystem>
-#include <optional>
 #include <sys/socket.h>
 
 namespace raftarium::control {
@@ -21,22 +19,10 @@ namespace {
 
 constexpr std::size_t kConnectionsMax = 64;
 
-std::optional<ucred> peerOf(int fd) {
+bool isOwnUser(int fd) {
     ucred peer{};
     socklen_t size = sizeof peer;
-    return ::getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 ? std::optional(peer) : std::nullopt;
-}
-
-bool isOwnUser(int fd) {
-    const auto peer = peerOf(fd);
-    return peer && peer->uid == ::geteuid();
-}
-
-std::string folderOfPeer(int fd) {
-    const auto peer = peerOf(fd);
-    std::error_code error;
-    if (!peer) return {};
-    return std::filesystem::read_symlink("/proc/" + std::to_string(peer->pid) + "/cwd", error).string();
+    return ::getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 && peer.uid == ::geteuid();
 }
 
 }  // namespace
@@ -132,7 +118,7 @@ void SupervisorSocket::serve(Connection& connection) {
             });
             const client::Receipt::Scope scope(
                 client::Receipt::awaited([fd] { sendAll(fd, toLine({{"receipt", true}})); }));
-            sendAll(fd, m_answer(line, folderOfPeer(fd)));
+            sendAll(fd, m_answer(line));
         }
     }
     ::shutdown(fd, SHUT_RDWR);

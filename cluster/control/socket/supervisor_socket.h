@@ -18,9 +18,8 @@ namespace raftarium::control {
 
 class SupervisorSocket {
 public:
-    // Gets a request line and the folder in which the program runs that sent it (empty: not known), and gives the
-    // answer line. Called on a thread per connection.
-    using Answer = std::function<std::string(const std::string& request, const std::string& folder)>;
+    // Returns the response line for a request line. It is called on one thread per connection.
+    using Answer = std::function<std::string(const std::string& request)>;
     static base::Result<std::shared_ptr<SupervisorSocket>> listen(const std::string& path, const std::string& cluster,
                                                                   Answer answer);
     ~SupervisorSocket();  // waits for answers under way; not from one of them

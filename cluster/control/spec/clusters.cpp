@@ -9,6 +9,7 @@
 #include "cluster/control/given/first_disks.h"
 #include "cluster/control/given/log_notation.h"
 #include "cluster/control/rewind/run_files.h"
+#include "cluster/control/socket/remote_cluster.h"
 #include "cluster/control/spec/copy_cluster.h"
 #include "cluster/control/spec/data_home.h"
 #include "cluster/control/spec/paths.h"
@@ -62,20 +63,25 @@ std::uint64_t randomNumber() {
 ClusterStatus statusOf(const std::string& name) {
     ClusterStatus status;
     const std::string directory = clusterDirectory(name);
-    if (auto joined = joinCluster(name); joined) return (*joined)->status();
+    const auto joined = joinCluster(name);
+    if (joined)
+        if (ClusterStatus reported = (*joined)->status(); reported.running || reported.problem.empty()) return reported;
     status.running = ClusterLock::holder(directory).held;
     auto spec = readSpec(directory);
     if (spec) {
         status.spec = std::move(*spec);
-        if (status.running) status.problem = "its supervisor is not responding";
+        // Errc::unavailable means that the supervisor started after the attempt to join it.
+        const bool hasReason = !joined && joined.error().code != base::Errc::unavailable;
+        if (status.running)
+            status.problem = hasReason ? joined.error().text : "the supervisor of cluster " + name + " did not respond";
     } else {
         status.problem = spec.error().text;
     }
     status.spec.name = name;
     status.spec.directory = directory;
-    for (const NodeSpec& node : status.spec.nodes) {
-        status.nodes.push_back({node, observe::ProcessState::stopped, 0, "", logFile(directory, node.name)});
-    }
+    const auto state = status.running ? observe::ProcessState::unreachable : observe::ProcessState::stopped;
+    for (const NodeSpec& node : status.spec.nodes)
+        status.nodes.push_back({node, state, 0, "", logFile(directory, node.name)});
     status.diskBytes = diskUse(directory);
     return status;
 }
@@ -320,10 +326,12 @@ base::Status destroyCluster(const std::string& name) {
     const auto lock = ClusterLock::acquire(directory);
     if (!lock) {
         if (lock.error().code != base::Errc::unavailable) return lock.error();
+        const LockHolder holder = ClusterLock::holder(directory);
+        if (auto mismatch = RemoteCluster::versionError(name, holder.socket)) return std::move(*mismatch);
         return base::sayError(
             base::Errc::unavailable,
             {RAFTARIUM_TEXT("Control", "cluster {0} is running (supervised by process {1}): stop it first"),
-             {name, ClusterLock::holder(directory).pid}});
+             {name, holder.pid}});
     }
     if (auto sockets = socketDirectory(directory); sockets) fs::remove_all(*sockets, error);
     if (auto notes = notesDirectory(directory); notes) fs::remove_all(*notes, error);

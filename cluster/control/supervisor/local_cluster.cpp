@@ -97,9 +97,9 @@ base::Status LocalCluster::beginSupervision(ClusterLock lock) {
     m_clock.takeOver();
     // No other program may act on the cluster before its session has begun.
     const auto hold = m_rewinder ? m_rewinder->excludeOthers() : nullptr;
-    const auto answerTo = [this](const std::string& request, const std::string& folder) {
+    const auto answerTo = [this](const std::string& request) {
         return answer(*this, request,
-                      {folder, [this](const Action& action, const std::string& by) { return applyBy(action, by); },
+                      {[this](const Action& action, const std::string& by) { return applyBy(action, by); },
                        [this](const Action& action, const std::string& by, const std::optional<std::string>& error) {
                            reportTaken(takenEvent(action, by), error);
                        }});

@@ -126,4 +126,13 @@ base::Result<std::unique_ptr<Cluster>> joinCluster(const std::string& name) {
     }
 }
 
+base::Result<bool> stopIfOtherVersion(const std::string& name) {
+    if (auto checked = checkDataHome(); !checked) return checked.error();
+    if (auto checked = checkClusterName(name); !checked) return checked.error();
+    const std::string socket = ClusterLock::holder(clusterDirectory(name)).socket;
+    if (!RemoteCluster::versionError(name, socket)) return false;
+    if (auto stopped = RemoteCluster::stopAnyVersion(name, socket); !stopped) return stopped.error();
+    return true;
+}
+
 }  // namespace raftarium::control

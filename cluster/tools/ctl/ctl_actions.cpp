@@ -183,6 +183,14 @@ base::Result<std::unique_ptr<control::Cluster>> clusterFor(Commands& commands, A
 
 base::Status run(Commands& commands, Action action) {
     auto cluster = clusterFor(commands, action);
+    if (!cluster && cluster.error().code == base::Errc::unimplemented &&
+        std::holds_alternative<control::StopAll>(action)) {
+        const auto name = commands.chosenCluster();
+        if (!name) return name.error();
+        const auto stopped = control::stopIfOtherVersion(*name);
+        if (!stopped) return stopped.error();
+        if (*stopped) return {};
+    }
     if (!cluster) return cluster.error();
     if (control::needsOf(action).waitsForClock) warnIfPaused(*(*cluster)->clock());
     if (const auto* restore = std::get_if<control::RestoreCluster>(&action))

@@ -188,6 +188,7 @@ base::Status showStatus(const Commands& commands) {
     if (!all) return all.error();
     for (ClusterStatus& status : *all) {
         if (status.spec.name != *name) continue;
+        if (status.isUnknown()) return base::Error{base::Errc::unavailable, status.problem};
         addEtcdVersions(status);
         return print(*format == Format::json ? control::toLine(statusJson(status)) : statusText(status));
     }
@@ -212,7 +213,7 @@ base::Status list(const Commands& commands) {
         for (const auto& node : status.nodes) up += node.process == ProcessState::running ? 1 : 0;
         const std::string nodes = std::to_string(status.spec.nodes.size());
         rows.push_back({status.spec.name, status.running ? "running" : "stopped",
-                        status.running ? std::to_string(up) + " of " + nodes + " up" : nodes,
+                        status.running && !status.isUnknown() ? std::to_string(up) + " of " + nodes + " up" : nodes,
                         control::paceName(status.spec.pace), control::clientTlsName(status.spec.tls),
                         humanBytes(status.diskBytes),
                         status.problem.empty() && status.spec.joined && !status.running

@@ -205,7 +205,10 @@ base::Result<pid_t> spawnSupervisor(const StartArguments& arguments, const std::
 }
 
 base::Status startDetached(const StartArguments& arguments) {
-    if (auto joined = control::joinCluster(arguments.create.name)) return startHere(arguments);  // one runs already
+    if (const auto joined = control::joinCluster(arguments.create.name))
+        return startHere(arguments);  // one runs already
+    else if (joined.error().code == base::Errc::unimplemented)
+        return joined.error();
     const std::string log = control::clusterDirectory(arguments.create.name) + "/supervisor.log";
     const auto begin = control::beginLog(log);
     if (!begin) return begin.error();

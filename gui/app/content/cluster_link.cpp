@@ -91,6 +91,7 @@ void rememberFaults(const control::ClusterStatus& status) {
 
 // Another program may be running the cluster, so it is stopped first.
 base::Status wipeCluster(const std::string& name) {
+    if (const auto stopped = control::stopIfOtherVersion(name); !stopped) return stopped.error();
     auto cluster = control::openCluster(name, {});
     if (!cluster) return cluster.error();
     if (!(*cluster)->status().ownedHere) {

@@ -227,6 +227,7 @@ void Opening::deleteCluster() {
     const auto destroy = [name, weak = std::weak_ptr(m_freePlay.link.cluster())] {
         if (const auto cluster = weak.lock(); cluster && cluster->status().ownedHere)
             (void)cluster->apply(control::StopAll{});
+        if (const auto stopped = control::stopIfOtherVersion(name); !stopped) return base::Status(stopped.error());
         return control::destroyCluster(name);
     };
     m_parts.content.close();
