@@ -51,9 +51,9 @@ make_archive() {
   cat > "$folder/README.txt" <<TEXT
 Raftarium $version: watch a real Raft cluster in action.
 
-  bin/raftarium               opens a window with five nodes
-  bin/raftarium --lesson 1    starts the first lesson
-  bin/raftariumctl --help     lists the command-line tools
+  bin/raftarium                       opens a window with five nodes
+  bin/raftarium --lesson why-agree    starts the first lesson
+  bin/raftariumctl --help             lists the command-line tools
 
 The app needs the graphics libraries of a desktop system; on a minimal Debian, install libegl1, libopengl0 and libfontconfig1.
 No installation is needed, and you can move this folder anywhere. Add bin to your PATH to also get the manual pages (man raftarium).

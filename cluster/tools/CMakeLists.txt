@@ -3,7 +3,7 @@ add_subdirectory(manual)
 file(GLOB RAFTARIUM_CTL_SOURCES CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} ctl/*.cpp)
 list(REMOVE_ITEM RAFTARIUM_CTL_SOURCES ctl/ctl_main.cpp)
 raftarium_layer(ctl SOURCES ${RAFTARIUM_CTL_SOURCES}
-  DEPS raftarium_commit raftarium_control raftarium_exercise raftarium_laboratory raftarium_lesson raftarium_inspect raftarium_keys raftarium_page raftarium_load raftarium_manual raftarium_mvcc
+  DEPS raftarium_commit raftarium_control raftarium_course raftarium_exercise raftarium_laboratory raftarium_lesson raftarium_inspect raftarium_keys raftarium_page raftarium_load raftarium_manual raftarium_mvcc
     raftarium_node raftarium_proxy CLI11::CLI11 nlohmann_json::nlohmann_json)
 target_precompile_headers(raftarium_ctl PRIVATE ${RAFTARIUM_COMMON_HEADERS} <CLI/CLI.hpp> <nlohmann/json.hpp>)
 

@@ -1,5 +1,3 @@
-place: 5.2
-number: 16
 title: {en: "Compaction and defragmentation", zh_CN: "压缩与碎片整理"}
 about:
   en: "Old versions fill up the disk. How do you get rid of them, and when does the file shrink?"

@@ -1,4 +1,3 @@
-place: 6.5
 title: {en: "A corrupted replica", zh_CN: "损坏的副本"}
 about:
   en: "One bit flips in one node’s store. Who notices, and how do you repair it?"

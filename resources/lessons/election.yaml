@@ -1,5 +1,3 @@
-place: 1.3
-number: 3
 title: {en: "Elections and random timeouts", zh_CN: "选举与随机超时"}
 about:
   en: "Learn why a follower starts an election, who wins it, and why the timeouts are random."

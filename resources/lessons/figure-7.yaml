@@ -1,4 +1,3 @@
-place: 2.12
 title: {en: "Figure 7 of the Raft paper", zh_CN: "Raft 论文的图 7"}
 about:
   en: "Seven nodes have seven different logs. Who can be elected, and how does the winner repair the others?"

@@ -1,4 +1,3 @@
-place: 7.3
 title: {en: "Figure 8 without its rule", zh_CN: "没有提交规则的图 8"}
 about:
   en: "A leader commits an entry from an earlier term because a majority has it. That sounds reasonable. Is it safe?"

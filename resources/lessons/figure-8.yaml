@@ -1,4 +1,3 @@
-place: 2.8
 title: {en: "Figure 8 of the Raft paper", zh_CN: "Raft 论文的图 8"}
 about:
   en: "An entry reaches two of five disks, and then three. When is it safe? This is the hardest case in the Raft paper."

@@ -1,4 +1,3 @@
-place: 5.7
 title: {en: "How the store finds a key", zh_CN: "存储怎样找到一个键"}
 about:
   en: "A store keeps many versions of each key in one file. How does it find the right one?"

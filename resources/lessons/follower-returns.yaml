@@ -1,5 +1,3 @@
-place: 2.2
-number: 6
 title: {en: "A follower crashes and catches up", zh_CN: "跟随者宕机与追赶"}
 about:
   en: "A follower misses some writes. What does the leader send it, and can the leader tell why it was silent?"

@@ -1,4 +1,3 @@
-place: 2.9
 title: {en: "Raft’s five guarantees", zh_CN: "Raft 的五条保证"}
 about:
   en: "Figure 3 of the Raft paper lists five properties that hold no matter what fails. We put each one to the test."

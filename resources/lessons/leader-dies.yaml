@@ -1,5 +1,3 @@
-place: 2.3
-number: 7
 title: {en: "The leader crashes", zh_CN: "领导者宕机"}
 about:
   en: "Learn which nodes can become the next leader, and why a committed write survives every change of leader."

@@ -1,5 +1,3 @@
-place: 4.1
-number: 13
 title: {en: "Adding and removing members", zh_CN: "添加与移除成员"}
 about:
   en: "A new member needs all the data, and changes the quorum. How does it join without putting the cluster at risk?"

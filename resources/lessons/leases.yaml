@@ -1,5 +1,3 @@
-place: 5.5
-number: 18
 title: {en: "Leases", zh_CN: "租约"}
 about:
   en: "A client can attach its keys to a lease. What happens to them when the client, or the leader, is gone?"

@@ -1,4 +1,3 @@
-place: 7.2
 title: {en: "Acknowledging before fsync", zh_CN: "不等 fsync 就确认"}
 about:
   en: "Nodes respond faster if they don’t wait for fsync. What’s the risk?"

@@ -1,5 +1,3 @@
-place: 2.5
-number: 8
 title: {en: "Network partitions", zh_CN: "网络分区与修复"}
 about:
   en: "A network failure splits five nodes into two groups. See which side can write, and how CheckQuorum and PreVote help."

@@ -1,5 +1,3 @@
-place: 6.1
-number: 21
 title: {en: "The quota alarm", zh_CN: "配额告警"}
 about:
   en: "The store fills up. What still works, and what does it take to recover?"

@@ -1,4 +1,3 @@
-place: 7.4
 title: {en: "Reading from a stale leader", zh_CN: "从过时的领导者读取"}
 about:
   en: "The leader has all the data. Why should it check with anyone before serving a read?"

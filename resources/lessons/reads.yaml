@@ -1,5 +1,3 @@
-place: 2.6
-number: 20
 title: {en: "Linearizable and stale reads", zh_CN: "线性一致读与陈旧读"}
 about:
   en: "A leader that has lost its quorum may still believe it is the leader. Which reads can it safely serve?"

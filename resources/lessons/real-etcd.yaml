@@ -1,4 +1,3 @@
-place: 2.11
 title: {en: "Does real etcd do the same?", zh_CN: "真正的 etcd 也是这样吗？"}
 about:
   en: "Partition a Raftarium cluster and a real etcd cluster side by side. This lesson needs etcd to be installed."

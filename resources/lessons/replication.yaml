@@ -1,5 +1,3 @@
-place: 2.1
-number: 5
 title: {en: "Log replication and commit", zh_CN: "日志复制与提交"}
 about:
   en: "We stop an entry partway through replication to five nodes. At what point does it count as written?"

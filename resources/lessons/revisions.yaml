@@ -1,5 +1,3 @@
-place: 5.1
-number: 15
 title: {en: "Revisions", zh_CN: "修订版本"}
 about:
   en: "Every change to the store gets a number, its revision. What does that number count, and what can you do with it?"

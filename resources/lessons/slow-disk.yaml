@@ -1,5 +1,3 @@
-place: 3.2
-number: 11
 title: {en: "A slow disk", zh_CN: "慢磁盘"}
 about:
   en: "A disk hangs, and then a second one. Which writes are still committed?"

@@ -1,5 +1,3 @@
-place: 3.3
-number: 12
 title: {en: "A follower falls far behind", zh_CN: "落后太多的跟随者"}
 about:
   en: "Logs can’t grow forever. How does a follower catch up after it has been down for a long time?"

@@ -1,5 +1,3 @@
-place: 1.4
-number: 4
 title: {en: "Two candidates at once", zh_CN: "同时有两个候选人"}
 about:
   en: "Two nodes start an election at the same moment. Who wins, and what happens then?"

@@ -1,5 +1,3 @@
-place: 5.4
-number: 19
 title: {en: "Transactions and retries", zh_CN: "事务与重试"}
 about:
   en: "Two clients update the same key, and a third one retries after a timeout. What can go wrong, and how do you prevent it?"

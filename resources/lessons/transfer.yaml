@@ -1,5 +1,3 @@
-place: 2.4
-number: 14
 title: {en: "Transferring leadership", zh_CN: "移交领导权"}
 about:
   en: "You don’t have to kill a leader to take it down for maintenance. See what a leadership transfer can and can’t do."

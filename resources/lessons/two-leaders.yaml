@@ -1,4 +1,3 @@
-place: 7.1
 title: {en: "Voting twice in one term", zh_CN: "一个任期投两次票"}
 about:
   en: "What if nodes could vote twice? See why Raft allows only one vote per term."

@@ -1,5 +1,3 @@
-place: 6.4
-number: 24
 title: {en: "Users and roles", zh_CN: "用户与角色"}
 about:
   en: "Who can read and write which keys? Set up a user and a role, and see what they protect."

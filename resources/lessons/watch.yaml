@@ -1,5 +1,3 @@
-place: 5.3
-number: 17
 title: {en: "Synced and unsynced watchers", zh_CN: "监听：synced 与 unsynced"}
 about:
   en: "A watch notifies a client of every change, in order and with no gaps. What happens when a client can’t keep up?"

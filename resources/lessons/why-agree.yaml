@@ -1,5 +1,3 @@
-place: 1.1
-number: 1
 title: {en: "Why consensus?", zh_CN: "为什么要达成一致"}
 about:
   en: "A single node stores a value, then crashes. Would two nodes do better? What about three?"

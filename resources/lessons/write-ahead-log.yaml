@@ -1,5 +1,3 @@
-place: 3.1
-number: 10
 title: {en: "kill -9: what the disk remembers", zh_CN: "kill -9：磁盘记得什么"}
 about:
   en: "Every node is killed in the middle of a write. What survives the restart, and why?"

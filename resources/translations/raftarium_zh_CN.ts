@@ -1264,10 +1264,6 @@
         <translation>读请求可以安全地重复，所以它在 {0} 被再次发出</translation>
     </message>
     <message>
-        <source>etcd would not respond yet, because a starting member first waits for its publish entry to commit</source>
-        <translation>etcd 此时还不会应答，因为正在启动的成员要先等自己的 publish 条目提交</translation>
-    </message>
-    <message>
         <source>{0} tries again at {1} to revoke the expired lease, because its last attempt has not been applied</source>
         <translation>上一次撤销还没有应用，所以 {0} 在 {1} 再次尝试撤销这个过期的租约</translation>
     </message>
@@ -1388,8 +1384,8 @@
         <translation>{2} 之前的修订版本都已被压缩，所以 {1} 拒绝了 {0} 的读请求</translation>
     </message>
     <message>
-        <source>{1} receives {0}&apos;s {2}, but keeps waiting, because a majority has not rejected it</source>
-        <translation>{1} 收到 {0} 的消息（{2}），但拒绝它的节点还不到多数派，所以它继续等待</translation>
+        <source>{0} receives {1}&apos;s {2}, but keeps waiting, because a majority has not rejected it</source>
+        <translation>{0} 收到 {1} 的消息（{2}），但拒绝它的节点还不到多数派，所以它继续等待</translation>
     </message>
     <message>
         <source>{0} sends {1} the entries up to {2}, but {1} is down</source>
@@ -1724,10 +1720,6 @@
         <translation>在 etcd 中，心跳要等磁盘，跟随者可能取而代之。</translation>
     </message>
     <message>
-        <source>The leader hands over first, while etcd&apos;s leader would simply stop.</source>
-        <translation>领导者会先移交领导权，而 etcd 的领导者会直接停止。</translation>
-    </message>
-    <message>
         <source>{0} times out, but a majority cannot respond, so it gets too few pre-votes and stays in term {1}</source>
         <translation>{0} 选举超时，但收不到多数派的应答，预投票不够，所以仍停留在任期&#xa0;{1}</translation>
     </message>
@@ -1756,8 +1748,8 @@
         <translation>{0} 拒绝了 {1} 的追加，因为 {0} 的日志是空的</translation>
     </message>
     <message>
-        <source>{1} receives {0}&apos;s {2}</source>
-        <translation>{1} 收到 {0} 的消息（{2}）</translation>
+        <source>{0} receives {1}&apos;s {2}</source>
+        <translation>{0} 收到 {1} 的消息（{2}）</translation>
     </message>
     <message>
         <source>{0} sends its {2} to {1}</source>
@@ -1824,8 +1816,8 @@
         <translation>{0} 提交 {3} 需要 {2} 个确认，现在只有 {1} 个，因为学习者 {4} 不算在内</translation>
     </message>
     <message>
-        <source>{0} appends a membership change as entry {1}. It takes effect after it is committed, and not at once as in the paper</source>
-        <translation>{0} 把成员变更追加为条目 {1}。它在提交后才生效，而论文里是立即生效</translation>
+        <source>{0} appends a membership change as entry {1}. It takes effect after it is committed</source>
+        <translation>{0} 把成员变更追加为条目 {1}。它在提交后才生效</translation>
     </message>
     <message>
         <source>{0} learns that {1}&apos;s log matches up to entry {2}</source>
@@ -1856,16 +1848,16 @@
         <translation>成员变更超时了。如果它已进入日志，仍可能生效；否则需要重发</translation>
     </message>
     <message>
-        <source>{0} sends {1} entry {3}, which {1} has not acknowledged</source>
-        <translation>{1} 尚未确认条目 {3}，{0} 把它发给 {1}</translation>
+        <source>{0} sends {1} entry {2}, which {1} has not acknowledged</source>
+        <translation>{1} 尚未确认条目 {2}，{0} 把它发给 {1}</translation>
     </message>
     <message>
-        <source>{0} sends {1} entries {2} to {3}, which {1} has not acknowledged</source>
-        <translation>{1} 尚未确认条目 {2} 到 {3}，{0} 把它们发给 {1}</translation>
+        <source>{0} sends {1} entries {3} to {2}, which {1} has not acknowledged</source>
+        <translation>{1} 尚未确认条目 {3} 到 {2}，{0} 把它们发给 {1}</translation>
     </message>
     <message>
-        <source>{1} receives {0}&apos;s {2}, but that round is over</source>
-        <translation>{1} 收到 {0} 的消息（{2}），但那一轮已经结束</translation>
+        <source>{0} receives {1}&apos;s {2}, but that round is over</source>
+        <translation>{0} 收到 {1} 的消息（{2}），但那一轮已经结束</translation>
     </message>
     <message>
         <source>{0} rejects {1}&apos;s {2} from term {3}, and responds that it is already in term {4}</source>
@@ -1908,8 +1900,12 @@
         <translation>论文里它会继续当候选人，而 etcd 让它变回跟随者</translation>
     </message>
     <message>
-        <source>This is etcd&apos;s CheckQuorum. In the paper, it would stay leader</source>
-        <translation>这是 etcd 的 CheckQuorum，论文里它会继续当领导者</translation>
+        <source>With etcd&apos;s CheckQuorum, a leader steps down unless a majority responds. In the paper, it would stay leader</source>
+        <translation>启用 etcd 的 CheckQuorum 后，领导者收不到多数派的响应就会退位。论文里它会继续当领导者</translation>
+    </message>
+    <message>
+        <source>In the paper, a membership change takes effect at once, but etcd waits until it is committed</source>
+        <translation>论文里成员变更立即生效，而 etcd 要等到它提交之后</translation>
     </message>
     <message>
         <source>In the paper, a follower redirects the client, but etcd forwards the request</source>
@@ -2068,10 +2064,6 @@
         <translation>等领导权移交给 {0}</translation>
     </message>
     <message>
-        <source>It appends a no-op, whose commit shows that all earlier entries are committed</source>
-        <translation>它追加一个空条目，提交后就知道之前的条目都已提交</translation>
-    </message>
-    <message>
         <source>{0} votes for {1} in term {2}, because {1}&apos;s log is at least as up to date. A vote is saved to disk before it is sent</source>
         <translation>{0} 在任期 {2} 投票给 {1}，因为 {1} 的日志至少和自己的一样新。选票落盘后才发出</translation>
     </message>
@@ -2096,10 +2088,6 @@
         <translation>{0} 放弃移交领导权，因为它不知道 {1} 已经发起了选举</translation>
     </message>
     <message>
-        <source>etcd would drop the write.</source>
-        <translation>etcd 会丢弃这次写入。</translation>
-    </message>
-    <message>
         <source>for {0}&apos;s ack of #{1}</source>
         <translation>等 {0} 确认 #{1}</translation>
     </message>
@@ -2116,16 +2104,12 @@
         <translation>为了 {2} 的读取，{0} 确认 {1} 仍是领导者，但 {1} 还没收到应答</translation>
     </message>
     <message>
-        <source>{0} is handing over leadership to {1}, so {2}&apos;s write waits until that has ended. {3}</source>
-        <translation>{0} 正在把领导权移交给 {1}，所以 {2} 的写入要等移交结束。{3}</translation>
+        <source>{0} is handing over leadership to {1}, so {2}&apos;s write waits until that has ended</source>
+        <translation>{0} 正在把领导权移交给 {1}，所以 {2} 的写入要等移交结束</translation>
     </message>
     <message>
         <source>{0} watches {1} on {2}, which reports each change as it applies it, without involving the leader</source>
         <translation>{0} 在 {2} 上监听 {1}。该节点每应用一个变更就发出通知，不经过领导者</translation>
-    </message>
-    <message>
-        <source>Unlike in etcd&apos;s own lock, a waiter has no key of its own, and only watches the lock&apos;s key</source>
-        <translation>与 etcd 自带的锁不同，这里的等待者没有自己的键，只是监听锁的键</translation>
     </message>
     <message>
         <source>It keeps {0} (entry {1}) from an earlier term, and will commit it together with its own no-op</source>
@@ -2364,10 +2348,6 @@
         <translation>新的投票成员还没启动就已计入，所以多数派现在是 {1} 个里的 {0} 个</translation>
     </message>
     <message>
-        <source>It commits its whole log, while etcd would drop the uncommitted entries.</source>
-        <translation>它会提交整份日志，而 etcd 会丢弃未提交的条目。</translation>
-    </message>
-    <message>
         <source>Applying it changes nothing on any node, because its lease does not exist</source>
         <translation>它的租约不存在，所以在任何节点上应用它都不会改变数据</translation>
     </message>
@@ -2496,8 +2476,8 @@
         <translation>{0} 在等锁。{1} 持有这把锁，但无法续约</translation>
     </message>
     <message>
-        <source>{0} hands over because it is being removed, while etcd&apos;s leader would simply stop</source>
-        <translation>{0} 即将被移除，所以先交出领导权，而 etcd 的领导者会直接停止</translation>
+        <source>{0} hands over because it is being removed</source>
+        <translation>{0} 即将被移除，所以先交出领导权</translation>
     </message>
     <message>
         <source>{0} does not campaign until it has applied the membership change in entry {1}, because it would count votes by the old configuration</source>
@@ -2516,8 +2496,8 @@
         <translation>{0} 启动了，但它已被移除，无法重新加入</translation>
     </message>
     <message>
-        <source>{0} appends a membership change as entry {1}, because a cut link still counts as connected here. etcd would reject it once the connections have timed out</source>
-        <translation>{0} 把成员变更追加为条目 {1}，因为这里被切断的链路仍算作已连接。etcd 在连接超时后会拒绝这个变更</translation>
+        <source>{0} appends a membership change as entry {1}, because a cut link still counts as connected here</source>
+        <translation>{0} 把成员变更追加为条目 {1}，因为这里被切断的链路仍算作已连接</translation>
     </message>
     <message>
         <source>the batch that ends with {0}</source>
@@ -5247,8 +5227,8 @@
         <translation>在集群 {0} 的套接字上监听的不是它的管理进程</translation>
     </message>
     <message>
-        <source>cluster {0} is supervised by another version of Raftarium: stop the cluster with that version, then reopen the cluster</source>
-        <translation>集群 {0} 由另一版本的 Raftarium 管理：请用那个版本停止集群，再重新打开</translation>
+        <source>cluster {0} is supervised by another version of Raftarium: stop it with &apos;raftariumctl cluster stop --cluster {0}&apos;, then start it again</source>
+        <translation>集群 {0} 由另一版本的 Raftarium 管理：请用“raftariumctl cluster stop --cluster {0}”停止它，再重新启动</translation>
     </message>
     <message>
         <source>your learner is still a member of the remote cluster {0}: run &apos;raftariumctl cluster leave {0}&apos; to remove the learner and delete its local data</source>
@@ -5499,8 +5479,8 @@
         <translation>远程集群按真实时间运行，无法暂停</translation>
     </message>
     <message>
-        <source>cluster {0} follows real time, because it was started with etcd nodes or by an older version of Raftarium</source>
-        <translation>集群 {0} 按真实时间运行，因为它启动时包含 etcd 节点，或者是由旧版 Raftarium 启动的</translation>
+        <source>cluster {0} follows real time, because it was started with etcd nodes</source>
+        <translation>集群 {0} 按真实时间运行，因为它启动时包含 etcd 节点</translation>
     </message>
     <message>
         <source>the leader sent a snapshot</source>
@@ -5619,8 +5599,8 @@
         <translation>没有导入任何内容：{0}</translation>
     </message>
     <message>
-        <source>the file is binary. If it is a snapshot, open it in the app and click Restore</source>
-        <translation>这是一个二进制文件。如果它是快照，请在应用中打开它并点击“恢复”</translation>
+        <source>the file is not UTF-8 text. If it is JSON, save it as UTF-8. If it is a snapshot, open it in the app and click Restore</source>
+        <translation>文件不是 UTF-8 文本。如果它是 JSON，请另存为 UTF-8。如果它是快照，请在应用中打开它并点击“恢复”</translation>
     </message>
     <message>
         <source>it was zipped again with a password or an unsupported compression method; unpack it, and zip it with the default settings</source>
@@ -8625,8 +8605,8 @@
         <translation>{0} 在 fsync 失败后退出，因为它无法再保证自己的投票和条目已经落盘</translation>
     </message>
     <message>
-        <source>{0} restarts as the only member, without asking a quorum, so committed writes that it lacks are lost. {1}</source>
-        <translation>{0} 不经多数派同意，以唯一成员的身份重启，所以它缺少的已提交写入都会丢失。{1}</translation>
+        <source>{0} restarts as the only member, without asking a quorum, so committed writes that it lacks are lost</source>
+        <translation>{0} 不经多数派同意，以唯一成员的身份重启，所以它缺少的已提交写入都会丢失</translation>
     </message>
     <message>
         <source>Lease {0} expired without being renewed, so {1} starts to revoke it</source>
@@ -8800,6 +8780,10 @@
     <message>
         <source>a file in {0} format</source>
         <translation>一个 {0} 格式的文件</translation>
+    </message>
+    <message>
+        <source>a file in an unsupported encoding (save it as UTF-8)</source>
+        <translation>编码不受支持的文件（请另存为 UTF-8）</translation>
     </message>
     <message>
         <source>a binary file of an unknown format</source>
@@ -14478,8 +14462,8 @@
         <translation>用于 --join：成员间连接的证书（默认与 --cert 相同）。</translation>
     </message>
     <message>
-        <source>Start the lesson with this name or number, or load a lesson from a file.</source>
-        <translation>开始指定名称或编号的课程，或从文件加载课程。</translation>
+        <source>Start the lesson with this name, or load a lesson from a file.</source>
+        <translation>开始指定名称的课程，或从文件加载课程。</translation>
     </message>
     <message>
         <source>Inspect the Raftarium or etcd write-ahead log stored in this folder, without opening a cluster.</source>

@@ -139,7 +139,7 @@ private slots:
         QTRY_VERIFY(awake->on());
         window()->setProperty("presenting", false);
         QTRY_VERIFY(!awake->on());
-        m_lessons->open(QStringLiteral("1"));
+        m_lessons->open(QStringLiteral("why-agree"));
         QTRY_VERIFY(awake->on());
         m_lessons->leave();
         QTRY_VERIFY(!awake->on());

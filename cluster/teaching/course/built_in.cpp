@@ -7,7 +7,6 @@
 #include "cluster/teaching/exercise/exercise_file.h"
 #include "cluster/teaching/lesson/etcd_support.h"
 #include "cluster/teaching/lesson/experiment.h"
-#include "cluster/teaching/lesson/first_edition.h"
 #include "cluster/teaching/lesson/glossary.h"
 #include "cluster/teaching/lesson/library.h"
 #include "cluster/teaching/lesson/placeholders.h"
@@ -28,10 +27,6 @@ Item lessonItem(const lesson::Lesson& source) {
     item.name = source.name;
     item.playedSchedule = source.played;
     item.minutes = source.minutes;
-    if (source.part > 0) item.aliases.push_back(source.label());
-    for (const lesson::EarlierLesson& earlier : lesson::firstEdition())
-        if (earlier.successor == source.name && earlier.name != source.name)
-            item.aliases.insert(item.aliases.end(), {std::string(earlier.place), std::string(earlier.name)});
     item.title = source.title;
     item.about = source.about;
     item.steps = static_cast<int>(source.steps.size());
@@ -68,7 +63,7 @@ Item exerciseItem(const exercise::Exercise& source) {
     // Placeholders have no value until the exercise's cluster is running.
     const auto withEllipses = [](const std::string& text) { return lesson::fillWith(text, {"…"}); };
     if (source.puzzle) {
-        item.aliases = {std::to_string(source.puzzle->number)};
+        item.number = source.puzzle->number;
         item.about = source.task.transformed(withEllipses);
         item.steps = static_cast<int>(source.puzzle->bestSolution().size());
         return item;
@@ -95,6 +90,18 @@ const Course& builtInCourse() {
         return assembleCourse(outline ? *outline : Course(), builtInItems());
     }();
     return course;
+}
+
+base::Result<std::vector<lesson::Lesson>> lessonsInOrder() {
+    const auto& outline = builtInOutline();
+    if (!outline) return outline.error();
+    auto lessons = lesson::allLessons();
+    if (!lessons) return lessons;
+    std::vector<std::string> ids;
+    for (const Chapter& chapter : outline->chapters) ids.append_range(chapter.ids);
+    std::ranges::stable_sort(*lessons, {},
+                             [&](const lesson::Lesson& one) { return std::ranges::find(ids, "lesson/" + one.name); });
+    return lessons;
 }
 
 }  // namespace raftarium::course

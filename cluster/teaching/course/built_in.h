@@ -4,7 +4,9 @@
 // These functions build the course from the lessons, schedules and exercises that are compiled into the programs.
 #pragma once
 
+#include "cluster/common/base/result.h"
 #include "cluster/teaching/course/course.h"
+#include "cluster/teaching/lesson/lesson.h"
 
 #include <vector>
 
@@ -14,5 +16,8 @@ namespace raftarium::course {
 std::vector<Item> builtInItems();
 
 const Course& builtInCourse();  // assembled on first use
+
+// Returns the built-in lessons in the order of the course file, or the error of the first invalid file.
+base::Result<std::vector<lesson::Lesson>> lessonsInOrder();
 
 }  // namespace raftarium::course

@@ -37,8 +37,8 @@ struct Item {
     int minutes = 0;  // a lesson's own file sets this
 
     // These fields come from the item's own file.
-    std::vector<std::string> aliases;  // the numbers and names under which it was released, such as "2.3"
-    std::string playedSchedule;        // a lesson takes the place of the schedule that it plays
+    int number = 0;              // puzzles only
+    std::string playedSchedule;  // a lesson takes the place of the schedule that it plays
     base::LocalizedText title;
     base::LocalizedText about;     // lessons and puzzles only
     int steps = 0, questions = 0;  // a puzzle's steps are the moves of its best solution

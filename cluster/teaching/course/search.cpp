@@ -82,16 +82,12 @@ SearchIndex::SearchIndex(const Course& course) {
         const base::LocalizedText kind = base::localize(kKinds.at(static_cast<std::size_t>(item.kind)));
         entry.add(kind, entry.isLesson ? kChapterWeight : kTitleWeight);
         if (item.isCore) entry.add(base::localize(RAFTARIUM_TEXT("Course", "core path, core lesson")), kChapterWeight);
-        for (const std::string& alias : item.aliases) {
-            const bool isNumber = alias.find_first_not_of("0123456789.") == std::string::npos;
-            entry.add(alias, isNumber ? kLabelWeight : kNameWeight);
+        if (item.number > 0) {
+            const std::string number = std::to_string(item.number);
+            entry.add(number, kLabelWeight);
             // "puzzle 6" counts only as a whole, or every puzzle would match it.
-            if (isNumber)
-                for (const std::string& word : {kind.en, kind.in(base::kChinese)})
-                    entry.phrases.push_back(
-                        {{},
-                         absl::StrJoin(searchWords(word), "") + absl::StrJoin(searchWords(alias), ""),
-                         kLabelWeight});
+            for (const std::string& word : {kind.en, kind.in(base::kChinese)})
+                entry.phrases.push_back({{}, absl::StrJoin(searchWords(word), "") + number, kLabelWeight});
         }
         entry.add(item.playedSchedule, kNameWeight);
         entry.addKeywords(item.keywords.en);

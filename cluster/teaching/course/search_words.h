@@ -11,7 +11,7 @@
 namespace raftarium::course {
 
 // Folds case and full-width characters, and drops punctuation, English plural endings and filler words ("what is",
-// 什么是). A run of Chinese characters is one word, and so is a lesson number such as "2.3". Invalid UTF-8 has no
+// 什么是). A run of Chinese characters is one word, and so is a version such as "3.5". Invalid UTF-8 has no
 // words.
 std::vector<std::string> searchWords(std::string_view text);
 

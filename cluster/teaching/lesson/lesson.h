@@ -121,9 +121,6 @@ struct Misconception {
 struct Lesson {
     std::string name;      // the file name without its extension
     std::string warnings;  // see YamlReader
-    // The position in the course, such as 2.3. A lesson with part 0 is not listed, but can be opened by name.
-    int part = 0, place = 0;
-    int number = 0;  // its position before the course had parts; the lesson can still be opened by it
     // Empty for the full window. "cells" shows values in the log cells, and merges the entries before the first write
     // into one cell. "sheet" also hides everything but the caption, the view and the button to continue.
     std::string looks;
@@ -145,7 +142,6 @@ struct Lesson {
 
     bool usesEtcd() const { return besideEtcd || cluster.engine == control::EngineKind::etcd; }
     std::size_t questions() const;
-    std::string label() const;  // "2.3", or the number if there is no place, or empty if there is neither
 };
 
 }  // namespace raftarium::lesson

@@ -7,10 +7,8 @@
 #include "cluster/control/text_blocks.h"
 #include "cluster/teaching/lesson/cluster_reader.h"
 #include "cluster/teaching/lesson/etcd_support.h"
+#include "cluster/teaching/lesson/lesson_file_migration.h"
 #include "cluster/teaching/lesson/step_reader.h"
-
-#include <absl/strings/numbers.h>
-#include <absl/strings/str_split.h>
 
 #include <algorithm>
 #include <array>
@@ -108,21 +106,7 @@ void readReplay(YamlReader& yaml, const YAML::Node& item, Lesson& lesson) {
         yaml.note(replay, "step " + std::to_string(number) + R"( cannot be replayed, because it has no "say")");
 }
 
-// "2.3" is the third lesson of part 2. It is read as a string, because 2.10 and 2.1 are the same number.
-void readPlace(YamlReader& yaml, const YAML::Node& node, Lesson& lesson) {
-    const std::vector<std::string> numbers = absl::StrSplit(yaml.text(node), '.');
-    if (numbers.size() != 2 || !absl::SimpleAtoi(numbers[0], &lesson.part) ||
-        !absl::SimpleAtoi(numbers[1], &lesson.place) || lesson.part < 1 || lesson.part > 99 || lesson.place < 1 ||
-        lesson.place > 99)
-        yaml.note(node, "\"place\" must be a part and a lesson number, such as 2.3");
-}
-
 }  // namespace
-
-std::string Lesson::label() const {
-    if (part > 0) return std::to_string(part) + "." + std::to_string(place);
-    return number > 0 ? std::to_string(number) : std::string();
-}
 
 std::size_t Lesson::questions() const {
     return static_cast<std::size_t>(
@@ -135,16 +119,15 @@ base::Result<Lesson> parseLesson(const std::string& text, const std::string& fil
     const auto loaded = yaml.load(text);
     if (!loaded) return yaml.error();
     const YAML::Node& root = *loaded;
+    migrateLessonFile(root);
     if (!yaml.isMap(root, "a lesson",
-                    {"place", "number", "title", "about", "minutes", "looks", "cluster", "engine", "steps", "review",
-                     "plan", "misconceptions", "rewindable"}))
+                    {"title", "about", "minutes", "looks", "cluster", "engine", "steps", "review", "plan",
+                     "misconceptions", "rewindable"}))
         return yaml.error();
     Lesson lesson;
     lesson.name = name;
     StepReader steps(yaml);
     if (languages == Languages::oneIsEnough) steps.chooseLanguages(root["title"]);
-    lesson.number = static_cast<int>(yaml.number(root, "number", 0, 999, 0));
-    if (const YAML::Node place = root["place"]) readPlace(yaml, place, lesson);
     lesson.minutes = static_cast<int>(yaml.number(root, "minutes", 1, 180, 10));
     lesson.looks = steps.oneOf(root, "looks", kLooks);
     lesson.title = steps.requiredText(root, "title", StepReader::kTitle);

@@ -7,12 +7,9 @@
 #include "cluster/common/yaml/embedded_file.h"
 #include "cluster/teaching/laboratory/find_schedule.h"
 #include "cluster/teaching/lesson/experiment.h"
-#include "cluster/teaching/lesson/first_edition.h"
 #include "cluster/teaching/lesson/lesson_file.h"
 
 #include <algorithm>
-#include <string_view>
-#include <tuple>
 
 namespace raftarium::lesson {
 namespace {
@@ -30,12 +27,7 @@ base::Result<std::vector<Lesson>> readAll() {
         if (!lesson) return lesson.error();
         out.push_back(std::move(*lesson));
     }
-    std::sort(out.begin(), out.end(), [](const Lesson& a, const Lesson& b) {
-        const auto order = [](const Lesson& one) {
-            return std::tuple(one.part == 0, one.part, one.place, one.number, std::string_view(one.name));
-        };
-        return order(a) < order(b);
-    });
+    std::ranges::sort(out, {}, &Lesson::name);
     return out;
 }
 
@@ -54,22 +46,11 @@ base::Result<Lesson> findLesson(const std::string& wanted) {
         return experimentOf(std::move(*found));
     }
     if (yaml::meansFile(wanted)) return readLesson(wanted);
-    std::string_view name = wanted;
-    for (const EarlierLesson& earlier : firstEdition())
-        if (!wanted.empty() && (wanted == earlier.name || wanted == earlier.place || wanted == earlier.number))
-            name = earlier.successor;
     // Parsing all lessons takes a noticeable time, and a name selects its file without that.
     for (const yaml::EmbeddedFile& file : lessonFiles())
-        if (name == file.name) return parseBuiltInLesson(file);
-    auto all = allLessons();
-    if (!all) return all.error();
+        if (wanted == file.name) return parseBuiltInLesson(file);
     std::string names;
-    for (Lesson& lesson : *all) {
-        if ((!wanted.empty() && lesson.label() == wanted) ||
-            (lesson.number != 0 && std::to_string(lesson.number) == wanted))
-            return std::move(lesson);
-        names += (names.empty() ? "" : ", ") + lesson.name;
-    }
+    for (const yaml::EmbeddedFile& file : lessonFiles()) names += (names.empty() ? "" : ", ") + std::string(file.name);
     if (auto checked = archive::checkFileKind(wanted, archive::FileUse::lesson); !checked) return checked.error();
     return base::Error{base::Errc::notFound, "unknown lesson \"" + wanted + "\"; choose one of " + names +
                                                  ", or give a file path such as ./mine.yaml"};

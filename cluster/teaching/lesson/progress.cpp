@@ -4,10 +4,9 @@
 #include "cluster/teaching/lesson/progress.h"
 
 #include "cluster/common/base/coding.h"
-#include "cluster/teaching/lesson/first_edition.h"
+#include "cluster/teaching/lesson/progress_migration.h"
 
 #include <absl/strings/str_format.h>
-#include <absl/strings/str_split.h>
 
 #include <algorithm>
 
@@ -47,27 +46,6 @@ To reordered(const From& answer, const std::vector<Choice>& choices, bool toFile
     }
     out.other = answer.other;
     return out;
-}
-
-Progress withFingerprints(Progress progress, const EarlierLesson& earlier) {
-    progress.steps.emplace();
-    auto mark = progress.marks.begin();
-    for (const auto& word : absl::StrSplit(std::string(earlier.steps), ' ')) {
-        const std::pair<std::string, std::string> parts = absl::StrSplit(word, '?');
-        if (std::ssize(*progress.steps) < progress.step)
-            progress.steps->push_back(parts.first == "-" ? "" : parts.first);
-        if (!parts.second.empty() && mark != progress.marks.end()) (mark++)->question = parts.second;
-    }
-    return progress;
-}
-
-// Nothing is known of a user's earlier file, so it is taken to be the present one.
-Progress withFingerprints(Progress progress, const Lesson& lesson) {
-    progress.steps = progressAt(lesson, {.step = progress.step, .answers = {}}).steps;
-    const std::vector<const Step*> questions = questionsOf(lesson);
-    for (std::size_t i = 0; i < std::min(questions.size(), progress.marks.size()); ++i)
-        progress.marks[i].question = questionFingerprint(*questions[i]);
-    return progress;
 }
 
 // If the step has changed, the lesson resumes after the latest earlier step that it still has.
@@ -132,15 +110,9 @@ Position positionIn(const Lesson& lesson, const std::function<Progress(const std
     using namespace saved_progress;
     const Progress own = saved(lesson.name);
     Position position{.done = own.done, .answers = {}};
-    if (own.steps || !lesson.builtIn) {
-        addProgress(lesson, own.steps ? own : withFingerprints(own, lesson), position);
-        return position;
-    }
     // The lesson's own progress comes first, so its step is the one that counts.
-    for (const bool isOwn : {true, false})
-        for (const EarlierLesson& earlier : firstEdition())
-            if (earlier.successor == lesson.name && (earlier.name == lesson.name) == isOwn)
-                addProgress(lesson, withFingerprints(saved(std::string(earlier.name)), earlier), position);
+    for (const Progress& progress : own.steps ? std::vector{own} : migrateProgress(lesson, saved))
+        addProgress(lesson, progress, position);
     return position;
 }
 

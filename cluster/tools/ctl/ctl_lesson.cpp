@@ -3,6 +3,7 @@
 
 // This file defines `raftariumctl lesson`, which checks and runs lessons without a window.
 #include "cluster/common/base/clock.h"
+#include "cluster/teaching/course/built_in.h"
 #include "cluster/teaching/lesson/advice.h"
 #include "cluster/teaching/lesson/etcd_support.h"
 #include "cluster/teaching/lesson/facts.h"
@@ -39,7 +40,7 @@ struct LessonArguments {
 base::Status listLessons(const Commands& commands, const LessonArguments& arguments) {
     const auto format = commands.format();
     if (!format) return format.error();
-    auto all = lesson::allLessons();
+    auto all = course::lessonsInOrder();
     if (!all) return all.error();
     if (arguments.engine == "etcd")
         std::erase_if(*all, [](const Lesson& one) { return lesson::whyNotOnEtcd(one).has_value(); });
@@ -47,8 +48,6 @@ base::Status listLessons(const Commands& commands, const LessonArguments& argume
         auto out = nlohmann::ordered_json::array();
         for (const Lesson& one : *all)
             out.push_back({{"name", one.name},
-                           {"place", one.part == 0 ? std::string() : one.label()},
-                           {"number", one.number},
                            {"title", {{"en", one.title.en}, {"zh_CN", one.title.in(base::kChinese)}}},
                            {"minutes", one.minutes},
                            {"etcd", !lesson::whyNotOnEtcd(one)}});
@@ -56,14 +55,13 @@ base::Status listLessons(const Commands& commands, const LessonArguments& argume
     }
     std::vector<std::vector<std::string>> rows;
     for (const Lesson& one : *all)
-        rows.push_back({one.part == 0 ? "-" : one.label(), one.name, std::to_string(one.minutes) + " min", one.title.en,
-                        one.title.in(base::kChinese)});
+        rows.push_back({one.name, std::to_string(one.minutes) + " min", one.title.en, one.title.in(base::kChinese)});
     return print(columns(rows));
 }
 
 // All lessons where none is named.
 base::Result<std::vector<Lesson>> chosenLessons(const std::vector<std::string>& names) {
-    if (names.empty()) return lesson::allLessons();
+    if (names.empty()) return course::lessonsInOrder();
     std::vector<Lesson> out;
     for (const std::string& name : names) {
         auto found = lesson::findLesson(name);
@@ -251,7 +249,7 @@ void addLessonCommands(Commands& commands) {
     auto* run = lessons->add_subcommand("run", "Runs a lesson from start to finish on a separate cluster");
     auto running = std::make_shared<LessonArguments>();
     run->add_option("lesson", running->names,
-                    "Lesson to run, specified by name, number, position in the course (such as 2.3) or file path")
+                    "Lesson to run, specified by name or file path")
         ->required()
         ->expected(1);
     run->add_flag("--wrong-answers", running->wrongAnswers, "Answer the lesson's questions incorrectly");

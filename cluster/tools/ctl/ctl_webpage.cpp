@@ -97,10 +97,7 @@ base::Status traceLesson(const TraceLessonArguments& arguments) {
 void addTraceLessonCommand(Commands& commands, CLI::App* trace) {
     auto* command = trace->add_subcommand("lesson", "Runs a lesson unattended and saves a recording with captions");
     auto arguments = std::make_shared<TraceLessonArguments>();
-    command
-        ->add_option("lesson", arguments->lesson,
-                     "Lesson to run, specified by name, number, position in the course (such as 2.3) or file path")
-        ->required();
+    command->add_option("lesson", arguments->lesson, "Lesson to run, specified by name or file path")->required();
     command->add_option("file", arguments->file, "File to write")->required();
     command->add_option("--node-program", arguments->nodeProgram,
                         "Path to raftarium-node (by default, it is expected in the same directory as raftariumctl)");

@@ -79,7 +79,7 @@ constexpr KnownOption kOptions[] = {
     {"peer-cert",
      QT_TRANSLATE_NOOP("Options", "Certificate for peer connections (with --join; default: same as --cert)."), "file"},
     {"peer-key", QT_TRANSLATE_NOOP("Options", "Private key for the peer certificate (with --join)."), "file"},
-    {"lesson", QT_TRANSLATE_NOOP("Options", "Start the lesson with this name or number, or load a lesson from a file."),
+    {"lesson", QT_TRANSLATE_NOOP("Options", "Start the lesson with this name, or load a lesson from a file."),
      "lesson"},
     {"step",
      QT_TRANSLATE_NOOP("Options", "Start the lesson at this step of its file, including setup steps (default 1)."),

@@ -3,7 +3,7 @@
 
 #include "gui/teaching/lessons/lesson_catalog.h"
 
-#include "cluster/teaching/lesson/library.h"
+#include "cluster/teaching/course/built_in.h"
 #include "gui/teaching/lessons/lesson_text.h"
 
 #include <algorithm>
@@ -23,8 +23,8 @@ void LessonCatalog::setLanguage(const std::string& language) {
 QList<LessonRow> LessonCatalog::lessons() const {
     if (m_rows) return *m_rows;
     if (m_course.empty()) {
-        if (auto all = lesson::allLessons()) m_course = std::move(*all);
-        std::erase_if(m_course, [](const lesson::Lesson& one) { return one.part == 0; });
+        if (auto all = course::lessonsInOrder()) m_course = std::move(*all);
+        std::erase_if(m_course, [](const lesson::Lesson& one) { return one.looks == "sheet"; });  // the opener
     }
     QList<LessonRow> rows;
     for (const lesson::Lesson& one : m_course) rows.append(describe(one));

@@ -45,11 +45,7 @@ const std::pair<const char*, const char*> kQueries[] = {
     {"split vote", "split-vote exercise/split-vote"},
     {"TLS", "https"},
     {"证书", "https"},
-    {"2.3", "leader-dies"},
-    {"２．３", "leader-dies"},
-    {"2。3", "leader-dies"},
-    {"lesson 5.1", "revisions"},
-    {"5.", "revisions find-a-key compaction"},
+    {"2.3", ""},
     {"quorum", "why-agree"},
     {"法定人数", "why-agree"},
     {"pre-vote", "partition election schedule/pre-vote"},
@@ -74,7 +70,7 @@ const std::pair<const char*, const char*> kQueries[] = {
     {"exercise restore", "exercise/restore"},
     {"练习 备份", "exercise/restore"},
     {"break raft prevote", "schedule/pre-vote"},
-    {"2.10", "follower-returns"},
+    {"谜题 ６", "puzzle/make-a-tie"},
     {"谜题 6", "puzzle/make-a-tie"},
     {"puzzle 1", "puzzle/pick-a-leader"},
     {"kubernetes operator", ""},
@@ -109,13 +105,28 @@ private slots:
         for (std::size_t index = 0; index < items.size(); ++index) {
             const course::Item& item = items[index];
             for (const std::string& query :
-                 {item.title.en, item.title.in(base::kChinese), item.aliases.empty() ? "" : item.aliases.front()}) {
+                 {item.title.en, item.title.in(base::kChinese), item.number == 0 ? "" : std::to_string(item.number)}) {
                 if (query.empty()) continue;
                 const std::vector<course::Match> matches = m_index.search(query);
                 const auto match = std::ranges::find(matches, index, &course::Match::item);
                 QVERIFY2(match != matches.end() && match->exact && match - matches.begin() < 3, query.c_str());
             }
         }
+    }
+
+    void lessonsAreListedInCourseOrder() {
+        const auto lessons = course::lessonsInOrder();
+        QVERIFY(lessons.ok());
+        std::vector<std::string> names, expected;
+        for (const lesson::Lesson& one : *lessons) names.push_back(one.name);
+        for (const course::Item& item : course::builtInCourse().items)
+            if (item.kind == course::ItemKind::lesson) expected.push_back(item.name);
+        QCOMPARE(names, expected);
+        const auto at = [&](const char* name) { return std::ranges::find(names, name) - names.begin(); };
+        QVERIFY(at("opener") == 0 && at("why-agree") == 1);
+        QVERIFY(at("leader-dies") < at("transfer") && at("transfer") < at("partition"));
+        QVERIFY(at("partition") < at("reads") && at("reads") < at("figure-8"));
+        QVERIFY(at("transactions") < at("leases") && at("guarantees") < at("write-ahead-log"));
     }
 
     void theCorePathCanBeListed() {

@@ -63,7 +63,7 @@ private slots:
         for (const Term& term : allTerms())
             QVERIFY2(
                 std::any_of(lessons->begin(), lessons->end(),
-                            [&term](const Lesson& lesson) { return lesson.part > 0 && lesson.name == term.lesson; }),
+                            [&term](const Lesson& one) { return one.looks != "sheet" && one.name == term.lesson; }),
                 (term.id + ": " + term.lesson).c_str());
     }
     void everyTermIsReachedFromAnother() {

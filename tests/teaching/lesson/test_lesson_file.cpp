@@ -13,15 +13,13 @@
 
 #include <algorithm>
 #include <cstring>
-#include <map>
-#include <set>
 
 using namespace raftarium;
 using namespace raftarium::lesson;
 
 namespace {
 
-const char* const kGood = R"(number: 3
+const char* const kGood = R"(minutes: 3
 title: {en: "A title", zh_CN: "标题"}
 about: {en: "What it is about", zh_CN: "内容"}
 cluster: {nodes: 3, pre-vote: off}
@@ -54,7 +52,7 @@ private slots:
     void aGoodLesson() {
         const auto lesson = parseLesson(kGood, "good.yaml", "good");
         QVERIFY2(lesson.ok(), lesson ? "" : lesson.error().text.c_str());
-        QCOMPARE(lesson->number, 3);
+        QCOMPARE(lesson->minutes, 3);
         QCOMPARE(lesson->title.in("zh_CN"), std::string("标题"));
         QCOMPARE(lesson->cluster.nodes, 3);
         QVERIFY(!lesson->cluster.preVote);
@@ -75,16 +73,14 @@ private slots:
         };
         row("empty", "", "bad.yaml:1: a lesson must be a map with these keys");
         row("no YAML", "title: {", "invalid YAML");
-        row("unknown key", with("number: 3", "nummer: 3"), "bad.yaml:1: a lesson has an unknown key \"nummer\"");
-        row("twice", with("number: 3", "number: 3\nnumber: 4"), "bad.yaml:2: \"number\" appears twice");
-        row("place", with("number: 3", "place: 3"), "bad.yaml:1: \"place\" must be a part and a lesson number");
-        row("place of what", with("number: 3", "place: 0.3"),
-            "bad.yaml:1: \"place\" must be a part and a lesson number");
+        row("unknown key", with("minutes: 3", "nummer: 3"), "bad.yaml:1: a lesson has an unknown key \"nummer\"");
+        row("twice", with("minutes: 3", "minutes: 3\nminutes: 4"), "bad.yaml:2: \"minutes\" appears twice");
         row("a task says it itself",
             with("within: 5s", "first: {en: \"a\", zh_CN: \"b\"}\n    task: {en: \"Do it\", zh_CN: \"做\"}"),
             "bad.yaml:9: \"first\" is not allowed in a task");
         row("until what", with("[\"kill {old}\"]", "[{until: \"leader =\"}]"), "bad.yaml:7: in \"leader =\"");
-        row("no number", with("number: 3", "number: three"), "bad.yaml:1: \"number\" must be a number from 0 to 999");
+        row("no number", with("minutes: 3", "minutes: three"),
+            "bad.yaml:1: \"minutes\" must be a number from 1 to 180");
         row("no Chinese", with(", zh_CN: \"标题\"", ""), "bad.yaml:2: the zh_CN text is missing");
         row("empty text", with("\"标题\"", "\"\""), "bad.yaml:2: expected a string");
         row("long title", with("A title", std::string(80, 'a').c_str()),
@@ -116,7 +112,7 @@ private slots:
         row("new word", with("within: 5s", "term: {en: \"crown\", zh_CN: \"王冠\"}"), "must appear in the caption");
         row("picture", with("within: 5s", "show: {picture: cake}"), "\"cake\" must be one of ring, logs, space-time");
         row("disc", with("within: 5s", "show: {disc: cake}"), "\"cake\" must be one of value, term");
-        row("looks", with("number: 3", "looks: fine"), "bad.yaml:1: \"fine\" must be one of cells, sheet");
+        row("looks", with("minutes: 3", "looks: fine"), "bad.yaml:1: \"fine\" must be one of cells, sheet");
         const auto task = [](const std::string& mistakes) {
             return with("within: 5s",
                         ("task: {en: T, zh_CN: T}\n    solution: [heal]\n    mistakes: " + mistakes).c_str());
@@ -146,13 +142,13 @@ private slots:
             QTest::newRow(name) << QByteArray::fromStdString(text) << says;
         };
         row("tab", with("  - remember", "\t- remember"), "bad.yaml:6: a tab ");
-        row("colon", with("number: 3", "number\uFF1A3"), "bad.yaml:1: a full-width colon (\uFF1A) ");
+        row("colon", with("minutes: 3", "minutes\uFF1A3"), "bad.yaml:1: a full-width colon (\uFF1A) ");
         row("colon in a list", with("    within: 5s", "    within\uFF1A5s"),
             "bad.yaml:9: a full-width colon (\uFF1A) ");
         row("colon in braces", with("{en: \"A title\"", "{en\uFF1A\"A title\""), "bad.yaml:2: a full-width colon ");
         row("comma", with("\"A title\",", "\"A title\"\uFF0C"), "bad.yaml:2: a full-width comma (\uFF0C) ");
         row("comma behind a number", with("nodes: 3,", "nodes: 3\uFF0C"), "bad.yaml:4: a full-width comma (\uFF0C) ");
-        row("no-break space", with("number: 3", "number:\u00A03"), "bad.yaml:1: a no-break space (U+00A0) ");
+        row("no-break space", with("minutes: 3", "minutes:\u00A03"), "bad.yaml:1: a no-break space (U+00A0) ");
         row("indent", with("    within: 5s", "  \u00A0 within: 5s"), "bad.yaml:9: a no-break space (U+00A0) ");
         row("wide indent", with("    within: 5s", "\u3000\u3000within: 5s"),
             "bad.yaml:9: a full-width space (U+3000) ");
@@ -173,7 +169,7 @@ private slots:
         QVERIFY2(good.ok(), good ? "" : good.error().text.c_str());
         QCOMPARE(good->about.en, odd);
         std::string text = with("What it is about", odd.c_str());
-        text.replace(text.find("number: 3"), 9, "number: x");
+        text.replace(text.find("minutes: 3"), 10, "minutes: x");
         const auto bad = parseLesson(text, "bad.yaml", "bad");
         QVERIFY(!bad.ok());
         QVERIFY2(bad.error().text.find("is not allowed here") == std::string::npos, bad.error().text.c_str());
@@ -217,7 +213,7 @@ private slots:
 
     // All that is wrong is said at once, by line.
     void severalProblems() {
-        std::string text = with("number: 3", "number: x");
+        std::string text = with("minutes: 3", "minutes: x");
         text.replace(text.find("within: 5s"), 10, "within: soon");
         const auto lesson = parseLesson(text, "bad.yaml", "bad");
         QVERIFY(!lesson.ok());
@@ -243,51 +239,31 @@ private slots:
         QVERIFY(findLesson("nothing").error().text.find("election") != std::string::npos);
     }
 
-    // Where a lesson stands in the course may change. What people typed and linked to finds the same one as ever.
-    void lessonsByTheirOldNumbers() {
-        const char* const names[] = {
-            "why-agree",    "one-minute", "election",  "split-vote",      "replication", "follower-returns",
-            "leader-dies",  "partition",  "old-term",  "write-ahead-log", "slow-disk",   "snapshot",
-            "learner",      "transfer",   "revisions", "compaction",      "watch",       "leases",
-            "transactions", "reads",      "quota",     "disaster",        "https",       "users",
-            "three-deaths"};
-        const std::map<std::string, std::string> mergedInto{
-            {"one-minute", "election"}, {"old-term", "figure-8"}, {"three-deaths", "follower-returns"}};
-        int number = 0;
-        for (const char* const name : names) {
-            const std::string expected = mergedInto.contains(name) ? mergedInto.at(name) : name;
-            QCOMPARE(findLesson(std::to_string(++number))->name, expected);
-            QCOMPARE(findLesson(name)->name, expected);
+    void earlierNamesAndNumbersAreUnknown() {
+        for (const char* const wanted : {"one-minute", "repeated-write", "1", "2.3", "2.10"}) {
+            const auto found = findLesson(wanted);
+            QVERIFY2(!found.ok() && found.error().text.starts_with("unknown lesson"), wanted);
         }
-        QCOMPARE(findLesson("one-at-a-time")->name, std::string("learner"));
-        QCOMPARE(findLesson("repeated-write")->name, std::string("transactions"));
-        QCOMPARE(findLesson("last-survivor")->name, std::string("disaster"));
-        QCOMPARE(findLesson("2.5")->name, std::string("partition"));
         QVERIFY(!findLesson("").ok());
     }
-    void theOrderOfTheCourse() {
-        const auto all = allLessons();
-        QVERIFY(all.ok());
-        std::map<std::string, std::size_t> at;
-        for (const Lesson& lesson : *all) at[lesson.name] = at.size();
-        QVERIFY(at["leader-dies"] < at["transfer"] && at["transfer"] < at["partition"]);
-        QVERIFY(at["partition"] < at["reads"] && at["reads"] < at["figure-8"]);
-        QVERIFY(at["transactions"] < at["leases"]);
-        QVERIFY(at["guarantees"] < at["write-ahead-log"]);
-        QCOMPARE(findLesson("2.10")->name, std::string("follower-returns"));
-        QCOMPARE(all->front().label(), std::string("1.1"));
+
+    void filesWithAPlaceOrNumberAreMigrated() {
+        for (const char* const keys : {"place: 2.10\n", "number: 7\n", "place: 2.3\nnumber: 7\n"}) {
+            const auto lesson = parseLesson(std::string(keys) + kGood, "old.yaml", "old");
+            QVERIFY2(lesson.ok(), lesson ? "" : lesson.error().text.c_str());
+            QCOMPARE(lesson->warnings, std::string());
+            QCOMPARE(lesson->steps.size(), std::size_t{2});
+        }
     }
 
     void theLessonsOfTheCourse() {
         const auto all = allLessons();
         QVERIFY2(all.ok(), all ? "" : all.error().text.c_str());
         QVERIFY(all->size() >= 8);
-        std::set<std::string> labels;
         QCOMPARE(findLesson("opener")->steps.size(), std::size_t{15});
         for (const Lesson& lesson : *all) {
             if (lesson.looks == "sheet") continue;  // it is shown before the course
             const char* const name = lesson.name.c_str();
-            QVERIFY2(lesson.part > 0 && labels.insert(lesson.label()).second, name);
             const auto review = static_cast<std::size_t>(
                 std::count_if(lesson.steps.begin(), lesson.steps.end(), [](const Step& step) { return step.review; }));
             QVERIFY2(review == 3, name);                       // questions at the end

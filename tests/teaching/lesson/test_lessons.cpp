@@ -81,7 +81,9 @@ private:
         options.onCommand = [](const std::string& line) { qInfo("    $ %s", line.c_str()); };
         options.onCaption = [](const lesson::Run& run) { qInfo("%zu %s", run.step() + 1, run.text().en.c_str()); };
         options.nodeProgram = nodeProgram();
-        options.wrongAnswers = one.number % 2 == 0;
+        const QStringList answeredRight{"election",  "https",     "leader-dies",  "learner", "quota",    "replication",
+                                        "revisions", "slow-disk", "transactions", "watch",   "why-agree"};
+        options.wrongAnswers = !answeredRight.contains(QString::fromStdString(one.name));
         options.pauseMs = qEnvironmentVariableIntValue("RAFTARIUM_LESSONS_TALK");
         if (options.pauseMs == 0 && (one.name == "opener" || one.name == "split-vote")) {
             options.pace = {50, 500, 0};

@@ -2,10 +2,10 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These tests check that a student's progress survives edits of a lesson, and the merging of lessons.
-#include "cluster/teaching/lesson/first_edition.h"
 #include "cluster/teaching/lesson/lesson_file.h"
 #include "cluster/teaching/lesson/library.h"
 #include "cluster/teaching/lesson/progress.h"
+#include "cluster/teaching/lesson/progress_migration.h"
 #include "tests/runner/test_class.h"
 
 #include <QTest>
@@ -92,7 +92,7 @@ private slots:
     }
 
     void aMergedLessonResumesInItsSuccessor() {
-        const Lesson lesson = *findLesson("repeated-write");
+        const Lesson lesson = *findLesson("transactions");
         Progress saved = unmarked(5, 0, 0);
         saved.done = true;
         const Position position = reopened(lesson, "repeated-write", saved);
@@ -104,7 +104,7 @@ private slots:
         QCOMPARE(firstEdition().size(), std::size_t{39});
         for (const EarlierLesson& earlier : firstEdition()) {
             const std::string name(earlier.name);
-            const auto lesson = findLesson(name);
+            const auto lesson = findLesson(std::string(earlier.successor));
             QVERIFY2(lesson.ok() && lesson->name == earlier.successor, name.c_str());
             const int steps = 1 + static_cast<int>(std::ranges::count(earlier.steps, ' '));
             for (int step = 3; step <= steps; ++step) {
