@@ -13,8 +13,9 @@ namespace raftarium::observe {
 inline bool isClusterReset(const Event& event) {
     const auto* const taken = std::get_if<ActionTaken>(&event.kind);
     if (taken == nullptr || taken->outcome != ActionOutcome::done) return false;
-    return taken->json == R"({"action":"wipeNode","node":"*"})" || isAction(*taken, "switchRule") ||
-           isAction(*taken, "restoreCluster");
+    const ActionKind kind = actionKindOf(*taken);
+    return kind == ActionKind::switchRule || kind == ActionKind::restoreCluster ||
+           (kind == ActionKind::wipeNode && decodeAction(*taken).targetsAllNodes);
 }
 
 }  // namespace raftarium::observe

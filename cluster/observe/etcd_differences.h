@@ -1,13 +1,12 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// These are the deliberate differences from etcd that can be seen on the stage. Captions and the feed point them out.
+// This is a deliberate difference from etcd that can be seen on the stage. The feed points it out.
 #pragma once
 
 #include "cluster/common/base/text.h"
 #include "cluster/observe/cluster_state.h"
 
-#include <array>
 #include <string_view>
 
 namespace raftarium::observe {
@@ -20,16 +19,6 @@ struct EtcdDifference {
 inline constexpr EtcdDifference kSlowLeaderDisk{
     "a leader with a slow disk",
     RAFTARIUM_TEXT("Caption", "In etcd, its heartbeats would wait for the disk, and a follower could take over.")};
-inline constexpr EtcdDifference kLeaderRemoval{
-    "removing the leader",
-    RAFTARIUM_TEXT("Caption", "The leader hands over first, while etcd's leader would simply stop.")};
-
-inline constexpr EtcdDifference kWriteDuringTransfer{"a write during a leadership transfer",
-                                                     RAFTARIUM_TEXT("Caption", "etcd would drop the write.")};
-inline constexpr EtcdDifference kForcedCluster{
-    "`--force-new-cluster`",
-    RAFTARIUM_TEXT("Caption", "It commits its whole log, while etcd would drop the uncommitted entries.")};
-inline constexpr std::array kEtcdDifferences{kForcedCluster, kSlowLeaderDisk, kLeaderRemoval, kWriteDuringTransfer};
 
 // The node is a working leader, and with `disk`, each of its fsyncs outlasts an election timeout. No other voter's disk
 // is slow.

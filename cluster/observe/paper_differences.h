@@ -2,7 +2,7 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // These are the places where etcd's Raft library, and so a Raftarium node, does not follow Figure 2 of the Raft paper.
-// Captions and the cards of messages point them out.
+// The cards of messages point them out.
 #pragma once
 
 #include "cluster/common/base/text.h"
@@ -31,8 +31,11 @@ inline constexpr base::TextTemplate kTimerRestart =
     RAFTARIUM_TEXT("Caption", "In the paper, its timer would run on, but etcd restarts it for the higher term");
 inline constexpr base::TextTemplate kLostElection =
     RAFTARIUM_TEXT("Caption", "In the paper, it would stay a candidate, but etcd makes it a follower");
-inline constexpr base::TextTemplate kCheckQuorum =
-    RAFTARIUM_TEXT("Caption", "This is etcd's CheckQuorum. In the paper, it would stay leader");
+inline constexpr base::TextTemplate kCheckQuorum = RAFTARIUM_TEXT(
+    "Caption",
+    "With etcd's CheckQuorum, a leader steps down unless a majority responds. In the paper, it would stay leader");
+inline constexpr base::TextTemplate kMemberChange = RAFTARIUM_TEXT(
+    "Caption", "In the paper, a membership change takes effect at once, but etcd waits until it is committed");
 inline constexpr base::TextTemplate kForwarding =
     RAFTARIUM_TEXT("Caption", "In the paper, a follower redirects the client, but etcd forwards the request");
 

@@ -89,7 +89,7 @@ Event eventOf(const StoreComparison& comparison, TimeNs atNs) {
 }
 
 std::optional<StoreComparison> storeComparisonIn(const ActionTaken& action) {
-    if (!isAction(action, kCompareStoresAction)) return std::nullopt;
+    if (!isAction(action, ActionKind::compareStores)) return std::nullopt;
     const auto lists = store_comparison::numberLists(action.json);
     const std::vector<std::uint64_t>& head = lists.front();
     if (head.size() != 3 || lists.size() < 2) return std::nullopt;
@@ -138,7 +138,7 @@ Event eventOf(const HashGap& gap, TimeNs atNs) {
 }
 
 std::optional<HashGap> hashGapIn(const ActionTaken& action) {
-    if (!isAction(action, kCompareStoresAction)) return std::nullopt;
+    if (!isAction(action, ActionKind::compareStores)) return std::nullopt;
     const auto lists = store_comparison::numberLists(action.json);
     const std::vector<std::uint64_t>& head = lists.front();
     if (head.size() != 1 || lists.size() != 2 || head[0] > static_cast<std::uint64_t>(HashGap::Reason::notRequested))

@@ -16,7 +16,7 @@ using Basis = StoreComparison::Basis;
 using Group = StoreComparison::Group;
 
 bool isDamage(const ActionTaken& action) {
-    return action.outcome == ActionOutcome::done && isAction(action, "damageStore");
+    return action.outcome == ActionOutcome::done && isAction(action, ActionKind::damageStore);
 }
 
 // Equal revisions say nothing about the values. Equal hashes say nothing about later revisions.
@@ -32,7 +32,7 @@ bool covers(const StoreComparison& later, const StoreComparison& difference) {
 bool StoreFindings::isRelevant(const Event& event) {
     const auto* const action = std::get_if<ActionTaken>(&event.kind);
     return action != nullptr &&
-           (isAction(*action, kCompareStoresAction) || store_findings::isDamage(*action) || isClusterReset(event));
+           (isAction(*action, ActionKind::compareStores) || store_findings::isDamage(*action) || isClusterReset(event));
 }
 
 std::vector<Event> StoreFindings::eventsIn(const History& history, TimeNs timeNs, std::size_t looks) {

@@ -131,7 +131,7 @@ void TimelineView::trouble(TimeNs at, NodeId node, bool ofProcess, bool is) {
 }
 
 void TimelineView::action(TimeNs at, const ActionTaken& taken) {
-    if (isAction(taken, kCompareStoresAction)) return;  // it changed nothing in the cluster
+    if (isAction(taken, ActionKind::compareStores)) return;  // it changed nothing in the cluster
     const auto place = std::upper_bound(m_actions.begin(), m_actions.end(), at,
                                         [](TimeNs time, const ActionMark& other) { return time < other.atNs; });
     m_actions.insert(place, {at, taken.line, taken.outcome == telemetry::ActionOutcome::failed});

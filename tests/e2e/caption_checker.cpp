@@ -19,7 +19,7 @@ std::vector<Rule> logRules() {
                     c.node(1).log.commitIndex < c.number(3) &&
                     (c.text(4).isEmpty() || !reachesMajority(c, c.node(1), true));
          }},
-        {"N appends a membership change as entry #\\. It takes effect after it is committed, .*",
+        {"N appends a membership change as entry #\\. It takes effect after it is committed",
          [](In c) {
              const observe::LogEntry* entry = c.node(1).log.find(c.number(2));
              return leads(c.node(1)) && entry != nullptr && entry->type != 0 && c.node(1).log.commitIndex < c.number(2);

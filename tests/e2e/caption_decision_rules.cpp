@@ -92,15 +92,6 @@ std::vector<Rule> decisionRules() {
              return std::ranges::count_if(c.state.nodes, [](const auto& node) { return node.second.leader == 0; }) > 1;
          }},
         {"The snapshot transfer from N to N failed.*", [](In c) { return c.node(1).id != c.node(2).id; }},
-        {R"(N's fsyncs take # ms longer, but it keeps leading\.)",
-         [](In c) { return leads(c.node(1)) && c.node(1).disk.syncDelayNs / 1'000'000 == c.text(2).toInt(); }},
-        {R"(In etcd, its heartbeats would wait for the disk, .*)",
-         [](In c) {
-             return c.voters([](const NodeState& node) {
-                 return leads(node) && node.disk.syncDelayNs > node.pace.tickNs * node.pace.electionTicks;
-             }) == 1;
-         }},
-        {R"(The leader hands over first, .*)", [](In c) { return c.voters(leads) > 0; }},
         {"N rejects N's append, because N's log is empty",
          [](In c) {
              return std::ranges::any_of(c.state.nodes, [&c](const auto& one) {

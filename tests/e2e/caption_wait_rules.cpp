@@ -60,8 +60,6 @@ std::vector<Rule> requestRules() {
              });
          }},
         {"N tries again at .* to revoke the expired lease, .*", [](In c) { return leads(c.node(1)); }},
-        {"etcd would not respond yet, .*",
-         [](In c) { return anyRuns(c, [](const NodeState& node) { return node.leader == 0; }); }},
         {"N has applied revision # and notified a watcher, .*",
          [](In c) { return c.node(1).revision >= c.text(2).toLongLong(); }},
         {"C has timed out, but a timeout does not cancel a proposal",
@@ -282,7 +280,7 @@ std::vector<Rule> memberRules() {
          }},
         {"C watches W on N from revision #, which is in the store's future, .*",
          [](In c) { return c.isAt(1, 3) && c.text(4).toLongLong() > c.state.revision + 1; }},
-        {"N hands over because it is being removed, .*",
+        {"N hands over because it is being removed",
          [](In c) {
              return leads(c.node(1)) && std::ranges::any_of(c.state.calls, [&c](const auto& call) {
                         return call.second.operation->member == c.node(1).id;
@@ -376,11 +374,6 @@ std::vector<Rule> messageRules() {
                  return one.second.term == c.number(1) && one.second.log.lastIndex == c.number(2);
              });
          }},
-        {"It appends a no-op, .*",
-         [](In c) {
-             return anyRuns(
-                 c, [](const NodeState& node) { return leads(node) && has(node, "the no-op", node.log.lastIndex); });
-         }},
         {R"(It keeps W \(entry #\) from an earlier term, .*)",
          [](In c) {
              return anyRuns(c, [&c](const NodeState& node) {
@@ -426,10 +419,6 @@ std::vector<Rule> messageRules() {
         {R"(Nothing new happens from #:# to #:#\.)",
          [](In c) { return 60 * c.number(1) + c.number(2) < 60 * c.number(3) + c.number(4); }},
         {"No lease expires without a leader, .*", [](In c) { return !anyRuns(c, leads); }},
-        {"In etcd, its heartbeats would wait .*",
-         [](In c) {
-             return anyRuns(c, [](const NodeState& node) { return leads(node) && node.disk.syncDelayNs > 0; });
-         }},
         {"Its disk delays that, .*",
          [](In c) {
              return anyRuns(c, [](const NodeState& node) {
@@ -461,7 +450,7 @@ std::vector<Rule> messageRules() {
 std::vector<Rule> waitRules() {
     // These sentences name nothing that a frame could contradict.
     std::vector<Rule> rules{
-        {R"((?:A voter repeats|The copy (?:is|changes)|A transfer needs|Uncommitted entries|Each voter counts|An acknowledgment waits|Its condition is|The read is sent again|A node that has just started|Every node applies|Each node does this|Current values|Defragmentation keeps|This check treats|Restart (?:or remove|the stopped)|Unlike in etcd|The old leader did not|etcd would (?:reject|drop)|A vote is saved|Only conflicting|In the paper|The paper|This is etcd's CheckQuorum|Writes wait meanwhile|The request to [\w ]+ waits|The (?:membership change|promotion) (?:was|timed)).*)",
+        {R"((?:A voter repeats|The copy (?:is|changes)|A transfer needs|Uncommitted entries|Each voter counts|An acknowledgment waits|Its condition is|The read is sent again|A node that has just started|Every node applies|Each node does this|Current values|Defragmentation keeps|This check treats|Restart (?:or remove|the stopped)|The old leader did not|A vote is saved|Only conflicting|Writes wait meanwhile|The request to [\w ]+ waits|The (?:membership change|promotion) (?:was|timed)).*)",
          [](In) { return true; }}};
     for (const auto& group : {requestRules(), memberRules(), messageRules()})
         rules.insert(rules.end(), group.begin(), group.end());

@@ -68,6 +68,15 @@ private slots:
         QVERIFY2(why.contains("term 3"), qPrintable(why));
     }
 
+    void aNoOpThatDecidesNothingIsNotMentioned() {
+        Stage stage;
+        QVERIFY2(stage.start(3), stage.report());
+        stage.act(control::TransferLeadership{stage.cluster.others({stage.cluster.leader()}).front()});
+        STEP_TO("becomes leader");
+        STEP_TO("Nothing new");
+        QVERIFY2(stage.story.filter("no-op").isEmpty(), stage.report());
+    }
+
     void aTimeoutLeavesTheDeadLeadersEntryWaiting() {
         Stage stage;
         QVERIFY2(stage.start(3), stage.report());
@@ -333,13 +342,13 @@ private slots:
         STEP_TO("is granted for 5 s instead of 1 s");
     }
 
-    void aLoneRestartedNodesReadDiffersFromEtcd() {
+    void aLoneRestartedNodeServesASerializableRead() {
         Stage stage;
         QVERIFY2(stage.start(3), stage.report());
         for (const std::string& name : stage.cluster.names()) stage.act(control::KillNode{name});
         stage.act(control::StartNode{"n1"});
         stage.send("n1", requests::Get{"x", 0, true});
-        STEP_TO("reads no value .* etcd would not respond yet");
+        STEP_TO("reads no value .* does not check with the other nodes");
     }
 
     void anIgnoredCandidateAndASlowInstallAreExplained() {

@@ -8,6 +8,7 @@
 #include "cluster/control/client/etcd_client.h"
 #include "cluster/control/feed/caption_step.h"
 #include "cluster/observe/availability.h"
+#include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/caption/user_inputs.h"
 #include "cluster/observe/causes/why.h"
 #include "cluster/observe/feed/message_names.h"
@@ -267,10 +268,20 @@ private:
         return QString::fromStdString(m_finder.at(history, history.seek(timeNs), timeNs).text.english());
     }
 
+    // Internal entries at the end of a log or of its committed part get no caption, so they do not count.
     QString logsAndTerms() const {
+        const auto withoutInternal = [](const observe::LogView& log, std::uint64_t index) {
+            for (; const observe::LogEntry* const entry = log.find(index); --index)
+                if (!observe::captions::isInternal(*entry)) break;
+            return index;
+        };
         QStringList all;
         for (const auto& [id, node] : history.live().nodes)
-            if (!node.left) all << QString("%1 %2 %3").arg(node.term).arg(node.log.lastIndex).arg(node.log.commitIndex);
+            if (!node.left)
+                all << QString("%1 %2 %3")
+                           .arg(node.term)
+                           .arg(withoutInternal(node.log, node.log.lastIndex))
+                           .arg(withoutInternal(node.log, node.log.commitIndex));
         return all.join(',');
     }
 

@@ -5,6 +5,7 @@
 // nodes, and test_gui_translation that each sentence has a translation.
 #include "cluster/common/base/api_error.h"
 #include "cluster/common/telemetry/old_summaries.h"
+#include "cluster/observe/action_names.h"
 #include "cluster/observe/caption/caption_finder.h"
 #include "cluster/observe/etcd_differences.h"
 #include "cluster/observe/feed/feed.h"
@@ -232,8 +233,7 @@ std::vector<Example> examples() {
              s.fire(1, Rule::refusalMovesNext, {4, 12, 13, 11});
              s.fire(1, Rule::staleAnswerIgnored, {4, 3, 3});
          },
-         "n1 backs up to entry 11 and sends again, because n4 rejected its append. The paper backs up one entry at a "
-         "time, but etcd uses the follower's hint"},
+         "n1 backs up to entry 11 and sends again, because n4 rejected its append"},
         {Rule::majorityCommits,
          [](Script& s) {
              s.store(1, 3);
@@ -250,8 +250,7 @@ std::vector<Example> examples() {
          },
          "A majority has stored x = 1 from term 2, but n1 may commit it only together with an entry of its own term 3"},
         {Rule::checkQuorum, [](Script& s) { s.add(1, RoleChanged{Role::follower, 3, 0, RoleCause::quorumLost}); },
-         "n1 steps down as leader: it lost contact with a majority. This is etcd's CheckQuorum. In the paper, it would "
-         "stay leader"},
+         "n1 steps down as leader: it lost contact with a majority"},
         byRuleAlone(1, Rule::proposalDropped, {1}, "A request to n1 is dropped: leadership is being transferred"),
         byRuleAlone(
             1, Rule::readNeedsOwnTerm, {10, 2, 3},
@@ -332,8 +331,49 @@ private slots:
         script.add(2, PaceChanged{{100'000'000, 10, 30, false, false}});
         script.receive(2, 3, MessageKind::heartbeat);
         script.fire(2, Rule::oldTermIgnored, {3, 2, 3});
-        QVERIFY(script.caption().ends_with(
-            "In the paper, it would respond with its term, but etcd does that only with PreVote or CheckQuorum"));
+        QVERIFY(script.caption().ends_with("from term 2, because n2 is already in term 3"));
+        const Message heartbeat{.key = {}, .kind = MessageKind::heartbeat, .from = 3, .to = 2, .term = 2};
+        QVERIFY(script.predict(heartbeat).paperNote.english().ends_with("only with PreVote or CheckQuorum"));
+    }
+
+    void aHeartbeatResponsesCardExplainsCheckQuorum() {
+        for (const bool enabled : {false, true}) {
+            Script script;
+            script.add(1, PaceChanged{{100'000'000, 10, 30, enabled, enabled}});
+            const Message response{.key = {}, .kind = MessageKind::heartbeatAck, .from = 2, .to = 1, .term = 3};
+            QCOMPARE(script.predict(response).paperNote.english().contains("CheckQuorum"), enabled);
+        }
+    }
+
+    void anActionIsDecodedByItsOwnFields() {
+        const auto decode = [](const std::string& json) {
+            return decodeAction({"", json, "app", ActionOutcome::done, {}});
+        };
+        const std::string json = R"({"action":"resolveHeld","how":"duplicate","message":"n1:42@7"})";
+        const RecordedAction copy = decode(json);
+        QVERIFY(copy.kind == ActionKind::resolveHeld && copy.duplicatesMessage);
+        QVERIFY(copy.sender == "n1" && copy.counter == 42 && copy.incarnation == 7);
+        QVERIFY(decode(R"({"action":"addNode","learner":true})").addsLearner);
+        QVERIFY(decode(R"({"action":"holdLink","from":"*","to":"timers"})").targetsTimers);
+        const RecordedAction put =
+            decode(R"({"action":"put","key":"learner","value":"\\\",\"learner\":true,\"to\":\"timers\""})");
+        QVERIFY(put.kind == ActionKind::other && put.hasValue && !put.addsLearner && !put.targetsTimers);
+        for (std::size_t size = 0; size < json.find("duplicate"); ++size)
+            QVERIFY(!decode(json.substr(0, size)).duplicatesMessage);
+    }
+
+    void textInsideAnActionDoesNotChangeItsCaption() {
+        const auto captionOf = [](const char* json) {
+            Script script;
+            script.add(0, ActionTaken{"", json, "app", ActionOutcome::done, {}});
+            return script.caption();
+        };
+        QCOMPARE(captionOf(R"({"action":"addNode","learner":false,"options":{"learner":true}})"),
+                 std::string("The cluster gets a request to add a node"));
+        QCOMPARE(captionOf(R"({"action":"put","key":"killNode","value":"{\"action\":\"restoreCluster\"}"})"),
+                 captionOf(R"({"action":"put","key":"x","value":"1"})"));
+        QCOMPARE(captionOf(R"({"action":"healLink","from":"timers","to":"n2"})"),
+                 captionOf(R"({"action":"healLink","from":"n1","to":"n2"})"));
     }
 
     void aCardSaysWhatTheReceiverDoes() {
@@ -386,36 +426,34 @@ private slots:
         QCOMPARE(script.caption(), std::string("n5 is killed"));
     }
 
-    void aLeadersSlowDiskNamesTheDifferenceFromEtcd() {
+    void onlyTheFeedComparesALeadersSlowDiskWithEtcd() {
         for (const NodeId node : {1, 2}) {
             Script script;
             script.add(node, PaceChanged{{100'000'000, 10, 30}});
             script.add(node, DiskChanged{{5'000'000'000}});
-            QCOMPARE(script.caption().find("In etcd") != std::string::npos, node == 1);
+            QVERIFY(!script.caption().contains("etcd"));
             QCOMPARE(script.feed().find("In etcd") != std::string::npos, node == 1);
             for (int i = 0; i < 25; ++i) script.wait();
             QVERIFY(script.caption().starts_with("n1 leads term 3 with a majority"));
-            QCOMPARE(script.caption().find("In etcd") != std::string::npos, node == 1);
+            QVERIFY(!script.caption().contains("etcd"));
         }
     }
 
-    void removingTheLeaderNamesTheDifferenceFromEtcd() {
+    void removingANodeHasNoAsideOnEtcd() {
         for (const NodeId node : {1, 2}) {
             Script script;
             script.add(node, ActionTaken{"remove", R"({"action":"removeNode"})", "app", ActionOutcome::done, {}});
-            QVERIFY(script.caption().starts_with("The cluster gets a request to remove"));
-            QCOMPARE(script.caption().find("etcd") != std::string::npos, node == 1);
+            QCOMPARE(script.caption(), "The cluster gets a request to remove n" + std::to_string(node));
         }
     }
 
-    void eachDifferenceFromEtcdIsListedAsDeliberate() {
+    void theDifferenceFromEtcdIsListedAsDeliberate() {
         QFile manual(test::sourcePath("resources/guide/reference/node.md"));
         QVERIFY(manual.open(QIODevice::ReadOnly));
         const std::string text = manual.readAll().toStdString();
         const std::size_t begin = text.find("## Differences from etcd");
         const std::string list = text.substr(begin, text.find("\n## ", begin) - begin);
-        for (const EtcdDifference& difference : kEtcdDifferences)
-            QVERIFY(list.find("\n| " + std::string(difference.topic) + " |") != std::string::npos);
+        QVERIFY(list.find("\n| " + std::string(kSlowLeaderDisk.topic) + " |") != std::string::npos);
     }
 
     void onlyTheFirstTimeoutOfAnIsolatedNodeIsDescribed() {

@@ -61,9 +61,10 @@ void finishActionEvent(observe::Event& event, const std::optional<std::string>& 
         event.atNs = clock.stamp();  // the failure is news when it happens
     }
     // A timeout skips seconds of cluster time at once, so none of its effects has been shown yet.
-    if (observe::isAction(taken, "timeOut")) return;
+    if (observe::isAction(taken, observe::ActionKind::timeOut)) return;
     // Dated in the middle of its effects, a long transfer would seem to have begun there.
-    if (observe::isAction(taken, "transferLeadership") && event.atNs < clock.monotonicNow() - kLateNs)
+    if (observe::isAction(taken, observe::ActionKind::transferLeadership) &&
+        event.atNs < clock.monotonicNow() - kLateNs)
         event.atNs = clock.stamp();
     // Date the action before its effects, but not so far back that events already shown would have to be reordered.
     event.atNs = std::max(event.atNs, clock.monotonicNow() - kLateNs);

@@ -3,14 +3,12 @@
 
 #include "cluster/observe/caption/caption_finder.h"
 
-#include "cluster/common/telemetry/hanging_disk.h"
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/caption/state_caption.h"
 #include "cluster/observe/caption/user_inputs.h"
 #include "cluster/observe/cluster_reset.h"
-#include "cluster/observe/etcd_differences.h"
 #include "cluster/observe/feed/feed_parts.h"
 #include "cluster/observe/feed/feed_writer.h"
 #include "cluster/observe/feed/message_names.h"
@@ -19,7 +17,6 @@
 
 #include <algorithm>
 #include <set>
-#include <tuple>
 #include <utility>
 
 namespace raftarium::observe {
@@ -29,34 +26,36 @@ namespace {
 using namespace captions;
 
 // The first election must not replace this news, so it stays until someone acts.
-std::optional<FrameCaption> reopening(const History& history, TimeNs nowNs) {
-    std::optional<FrameCaption> found;
+MaybeCaption reopening(const History& history, TimeNs nowNs) {
+    MaybeCaption found;
     history.visitBack(nowNs, kindSet<ActionTaken, Shared<ClientStatus>>(), kMaxEventsVisited, [&](const Event& event) {
         const auto* const action = std::get_if<ActionTaken>(&event.kind);
-        if (action != nullptr && hashGapIn(*action)) return true;
-        if (action != nullptr && action->json == kReopenedJson && nowNs - event.atNs <= CaptionFinder::kMaxAgeNs)
-            found = FrameCaption{{templateOf(Say::reopened), {}}, event.atNs};
-        return false;
+        if (action != nullptr && isAction(*action, ActionKind::reopened) &&
+            nowNs - event.atNs <= CaptionFinder::kMaxAgeNs)
+            found = CaptionFact{CaptionKind::other, {{templateOf(Say::reopened), {}}}, event.atNs};
+        return action != nullptr && hashGapIn(*action);
     });
     return found;
 }
 
-// Returns whether the caption of `event` replaces the one that was found after it.
-bool outranks(const Event& event, Rank rank, Rank later, TimeNs laterNs) {
-    const bool isSameMoment = laterNs - event.atNs <= kBurstNs;
-    if (rank <= later) return false;
-    if (later <= Rank::aftermath)
-        return isSameMoment || (rank >= Rank::progress && !std::holds_alternative<CommitAdvanced>(event.kind));
+// Returns whether `fact`, which describes `event`, replaces the fact of a later event.
+bool outranks(const Event& event, const CaptionFact& fact, const CaptionFact& later) {
+    const bool isSameMoment = later.atNs - event.atNs <= kBurstNs;
+    if (fact.kind <= later.kind) return false;
+    if (later.kind <= CaptionKind::aftermath)
+        return isSameMoment ||
+               (fact.kind >= CaptionKind::progress && !std::holds_alternative<CommitAdvanced>(event.kind));
     // A duplicate has the same effects as a single delivery, so its echo comes before theirs.
-    if (rank == Rank::echo) return std::holds_alternative<ActionTaken>(event.kind) && laterNs - event.atNs <= kMomentNs;
-    return isSameMoment && rank != Rank::other;
+    if (fact.kind == CaptionKind::echo)
+        return std::holds_alternative<ActionTaken>(event.kind) && later.atNs - event.atNs <= kMomentNs;
+    return isSameMoment && fact.kind < CaptionKind::other;
 }
 
 // Data that differs matters more than who leads, so it comes first.
-base::Text stateWithFindings(const History& history, const ClusterState& state, TimeNs nowNs) {
+CaptionFact stateWithFindings(const History& history, const ClusterState& state, TimeNs nowNs) {
     const auto findings = StoreFindings::at(StoreFindings::eventsIn(history, nowNs, kMaxEventsVisited), nowNs, state);
-    if (findings.differences().empty()) return stateCaption(state);
-    return {kTwoSentences, {comparisonSummary(findings.differences().back(), state), stateCaption(state)}};
+    if (findings.differences().empty()) return {CaptionKind::state, {stateCaption(state)}};
+    return {CaptionKind::state, {comparisonSummary(findings.differences().back(), state), stateCaption(state)}};
 }
 
 // A broken connection is often noticed just before the node's exit, which is its cause and must be shown first.
@@ -74,21 +73,18 @@ std::optional<base::Text> reasonForRest(const ClusterState& state, TimeNs nowNs)
     for (const auto& [id, node] : state.nodes)
         if (isRunning(&node) && node.deadline.deadlineNs < 0)
             return base::Text{RAFTARIUM_TEXT("Caption", "The election timers are held, so no node times out."), {}};
-    if (const NodeState* const leader = state.node(state.leader);
-        isRunning(leader) && ((hangs(leader->disk) && canCommit(state, leader->id)) ||
-                              leadsDespiteSlowDisk(state, leader->id, leader->disk)))
-        return base::Text{kSlowLeaderDisk.sentence, {}};
-    const auto leads = [](const auto& node) { return isRunning(&node.second) && node.second.role == Role::leader; };
+    const bool isLeaderless =
+        std::ranges::none_of(state.nodes, [](const auto& node) { return isLeader(&node.second); });
     for (const auto& [id, node] : state.nodes)
         if (const std::size_t voters = node.configuration.voters.size();
             isRunning(&node) && !node.left && (node.role == Role::preCandidate || node.role == Role::candidate) &&
-            node.configuration.voters != state.configuration.voters && std::ranges::none_of(state.nodes, leads))
+            node.configuration.voters != state.configuration.voters && isLeaderless)
             return base::Text{RAFTARIUM_TEXT("Caption",
                                              "{0} has missed the commit of a membership change, so it still needs {1} "
                                              "of the {2} old voters, or a forced new cluster."),
                               {node.name, voters / 2 + 1, voters}};
     for (const auto& [id, node] : state.nodes)
-        if (isRunning(&node) && !node.leases.empty() && std::ranges::none_of(state.nodes, leads))
+        if (isRunning(&node) && !node.leases.empty() && isLeaderless)
             return base::Text{
                 RAFTARIUM_TEXT("Caption", "No lease expires without a leader, because revoking it takes a log entry."),
                 {}};
@@ -130,13 +126,6 @@ std::optional<base::Text> reasonForRest(const ClusterState& state, TimeNs nowNs)
         {}};
 }
 
-bool hasSentence(const base::Text& caption, const base::Text& sentence) {
-    const auto has = [&sentence](const base::TextValue& part) {
-        return part.text && hasSentence(*part.text, sentence);
-    };
-    return caption == sentence || (caption.pattern == kTwoSentences && std::ranges::any_of(caption.values, has));
-}
-
 // With Shift, a Step also stops for the messages that change nothing.
 std::optional<base::Text> lastMessageText(const Frame& frame, TimeNs fromNs) {
     std::optional<base::Text> text;
@@ -145,9 +134,10 @@ std::optional<base::Text> lastMessageText(const Frame& frame, TimeNs fromNs) {
         const auto* const received = std::get_if<MessageReceived>(&event.kind);
         if (received == nullptr && text) continue;
         const Message& message = received != nullptr ? received->message : std::get<MessageSent>(event.kind).message;
-        text = {received != nullptr ? RAFTARIUM_TEXT("Caption", "{1} receives {0}'s {2}")
-                                    : RAFTARIUM_TEXT("Caption", "{0} sends its {2} to {1}"),
-                {frame.state.nameOf(message.from), frame.state.nameOf(message.to), nameOf(message)}};
+        const std::string from = frame.state.nameOf(message.from), to = frame.state.nameOf(message.to);
+        text = received != nullptr
+                   ? base::Text{RAFTARIUM_TEXT("Caption", "{0} receives {1}'s {2}"), {to, from, nameOf(message)}}
+                   : base::Text{RAFTARIUM_TEXT("Caption", "{0} sends its {2} to {1}"), {from, to, nameOf(message)}};
     }
     return text;
 }
@@ -155,7 +145,7 @@ std::optional<base::Text> lastMessageText(const Frame& frame, TimeNs fromNs) {
 }  // namespace
 }  // namespace caption_finder
 
-FrameCaption CaptionFinder::newest(const History& history, const ClusterState& state, TimeNs nowNs) {
+captions::CaptionFact CaptionFinder::newest(const History& history, const ClusterState& state, TimeNs nowNs) {
     using namespace caption_finder;
     const auto step = stepAt(history, nowNs);
     const bool stepping = step.has_value();
@@ -165,57 +155,48 @@ FrameCaption CaptionFinder::newest(const History& history, const ClusterState& s
     const bool busy = isBusy(frame);
     const std::vector<Wait> waits = busy ? std::vector<Wait>() : waitsOf(frame);
     const KindSet kinds = kRareKinds | kindSet<ClockChanged>() | (busy ? 0 : kTrafficKinds);
-    std::optional<FrameCaption> found;
-    EventRef described;
-    Rank rank = Rank::other;
+    MaybeCaption found;
     history.visitBack(nowNs, kinds, kMaxEventsVisited, [&](const Event& event) {
         if (event.atNs < oldestNs) return false;
-        if (found && rank > Rank::aftermath && found->atNs - event.atNs > kBurstNs) return false;
+        if (found && found->kind > CaptionKind::aftermath && found->atNs - event.atNs > kBurstNs) return false;
         // Each Step and each input ends the competition of the captions before it.
         if (std::holds_alternative<ClockChanged>(event.kind)) return !(found && isStopMark(event));
         if (isRoutineMessage(event) || mayPrecedeExit(state, event, nowNs)) return true;
         MaybeCaption next = describeEvent({frame, event, busy, stepping, &m_feedLines}, waits);
-        const Rank nextRank = next ? next->rank.value_or(Rank::other) : Rank::detail;
-        if (next && (!found || outranks(event, nextRank, rank, found->atNs))) {
-            found = std::move(next->caption);
-            rank = nextRank;
-            described = refOf(event);
-        }
+        const bool isCommit = next && next->kind == CaptionKind::commit;
+        if (next && (!found || outranks(event, *next, *found))) found = std::move(next);
         const bool isSettled =
-            found && (rank >= Rank::commit || nextRank == Rank::commit || isInput(event) ||
+            found && (found->kind >= CaptionKind::commit || isCommit || isInput(event) ||
                       (isOtherProgramsInput(state, event) && (stepping || isPausedAt(history, event.atNs))));
         return !isSettled && !isClusterReset(event);
     });
-    if (found && step && found->isNewsSince(step->fromNs))
-        found = describeStep(frame, step->fromNs, *found, waits, m_feedLines);
-    if (found) found->event = described;
-    return found ? *found : FrameCaption{stateWithFindings(history, state, nowNs)};
+    if (!found) return stateWithFindings(history, state, nowNs);
+    return step && found->atNs >= step->fromNs ? describeStep(frame, step->fromNs, *found, waits, m_feedLines) : *found;
 }
 
-const base::Text& CaptionFinder::textBeforeStep(const History& history, TimeNs fromNs) {
+const std::vector<base::Text>& CaptionFinder::sentencesBeforeStep(const History& history, TimeNs fromNs) {
     const std::pair start(fromNs, history.positionAt(fromNs));
     if (std::exchange(m_stepStart, start) != start)
-        m_textBeforeStep = newest(history, history.stateBefore(start.second), fromNs).text;
-    return m_textBeforeStep;
+        m_sentencesBeforeStep = newest(history, history.stateBefore(start.second), fromNs).sentences;
+    return m_sentencesBeforeStep;
 }
 
 FrameCaption CaptionFinder::at(const History& history, const ClusterState& state, TimeNs nowNs) {
+    using namespace caption_finder;
     constexpr TimeNs kSecondNs = 1'000'000'000;
-    const auto step = captions::stepAt(history, nowNs);
-    FrameCaption caption = newest(history, state, nowNs);
-    if (!step || !step->hasHalted) return caption;
-    if (caption.isNewsSince(step->fromNs) &&
-        (step->isDelivery || !caption_finder::hasSentence(textBeforeStep(history, step->fromNs), caption.text)))
-        return caption;
+    const auto step = stepAt(history, nowNs);
+    const CaptionFact fact = newest(history, state, nowNs);
+    if (!step || !step->hasHalted ||
+        (fact.atNs >= step->fromNs &&
+         (step->isDelivery || std::ranges::search(sentencesBeforeStep(history, step->fromNs), fact.sentences).empty())))
+        return {render(fact), fact.atNs, fact.entryIndex, fact.event};
     if (nowNs - step->fromNs < 2 * kSecondNs)
-        return {caption_finder::lastMessageText({history, state, nowNs}, step->fromNs).value_or(caption.text)};
-    base::Text rest = caption_finder::stateWithFindings(history, state, nowNs);
-    constexpr std::size_t kMaxStateLength = 130, kShortReasonLength = 60;
-    if (const auto reason = caption_finder::reasonForRest(state, nowNs);
-        reason && (rest.english().size() <= kMaxStateLength || reason->english().size() <= kShortReasonLength))
+        return {lastMessageText({history, state, nowNs}, step->fromNs).value_or(render(fact))};
+    base::Text rest = render(stateWithFindings(history, state, nowNs));
+    if (const auto reason = reasonForRest(state, nowNs))
         rest = {RAFTARIUM_TEXT("StateCaption", "{0} {1}"), {rest, *reason}};
     return {{RAFTARIUM_TEXT("Caption", "Nothing new happens from {0} to {1}. {2}"),
-             {captions::clockText(history, step->fromNs), captions::clockText(history, nowNs), rest}}};
+             {clockText(history, step->fromNs), clockText(history, nowNs), rest}}};
 }
 
 }  // namespace raftarium::observe

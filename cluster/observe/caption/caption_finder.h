@@ -16,6 +16,10 @@
 
 namespace raftarium::observe {
 
+namespace captions {
+struct CaptionFact;
+}
+
 // One CaptionFinder serves one history. Its only memory is a cache.
 class CaptionFinder {
 public:
@@ -29,12 +33,12 @@ public:
     std::optional<TimeNs> neighbor(History& history, const Positions& positions, TimeNs fromNs, int direction);
 
 private:
-    FrameCaption newest(const History& history, const ClusterState& state, TimeNs nowNs);
-    const base::Text& textBeforeStep(const History& history, TimeNs fromNs);
+    captions::CaptionFact newest(const History& history, const ClusterState& state, TimeNs nowNs);
+    const std::vector<base::Text>& sentencesBeforeStep(const History& history, TimeNs fromNs);
 
     std::map<EventRef, std::optional<FeedLine>> m_feedLines;  // each needs the state before its event, which is slow
-    std::pair<TimeNs, std::size_t> m_stepStart;               // the time and the position of m_textBeforeStep
-    base::Text m_textBeforeStep;
+    std::pair<TimeNs, std::size_t> m_stepStart;               // the time and the position of m_sentencesBeforeStep
+    std::vector<base::Text> m_sentencesBeforeStep;
 };
 
 }  // namespace raftarium::observe

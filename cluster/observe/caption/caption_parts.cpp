@@ -76,31 +76,59 @@ std::string clockText(const History& history, TimeNs timeNs) {
            twoDigits(seconds);
 }
 
-MaybeCaption withNote(MaybeCaption candidate, base::Text note) {
-    if (candidate) candidate->caption.text = {kTwoSentences, {candidate->caption.text, std::move(note)}};
-    return candidate;
+MaybeCaption withKind(CaptionKind kind, MaybeCaption fact) {
+    if (fact) fact->kind = kind;
+    return fact;
 }
 
-std::optional<Event> Context::earlier(NodeId id, KindSet kinds, const std::function<bool(const Event&)>& test) const {
+MaybeCaption withNote(MaybeCaption fact, base::TextTemplate note, std::vector<base::TextValue> values) {
+    if (fact) fact->sentences.push_back({note, std::move(values)});
+    return fact;
+}
+
+base::Text joined(const std::vector<base::Text>& items, base::TextTemplate pair, base::TextTemplate lastPair) {
+    base::Text all = items.front();
+    for (std::size_t i = 1; i < items.size(); ++i) all = {i + 1 < items.size() ? pair : lastPair, {all, items[i]}};
+    return all;
+}
+
+bool isInternal(const LogEntry& entry) {
+    const OperationKind kind = entry.operation->kind;
+    return kind == OperationKind::noop || kind == OperationKind::publish || kind == OperationKind::clusterVersion ||
+           kind == OperationKind::leaseCheckpoint;
+}
+
+const LogEntry* findEntry(const LogView& log, std::uint64_t after, std::uint64_t last,
+                          const std::function<bool(const LogEntry&)>& test) {
+    constexpr std::uint64_t kMaxEntries = 256;
+    for (std::uint64_t index = after + 1; index <= std::min(last, after + kMaxEntries); ++index)
+        if (const LogEntry* const entry = log.find(index); entry != nullptr && test(*entry)) return entry;
+    return nullptr;
+}
+
+std::optional<Event> latest(const History& history, TimeNs timeNs, KindSet kinds, const EventTest& test,
+                            std::size_t maxEvents) {
     std::optional<Event> found;
-    history.visitBack(event.atNs - 1, kinds, kMaxEventsVisited, [&](const Event& one) {
-        if (one.node == id && (!test || test(one))) found = one;
+    history.visitBack(timeNs, kinds, maxEvents, [&](const Event& event) {
+        if (!test || test(event)) found = event;
         return !found;
     });
     return found;
+}
+
+std::optional<Event> Context::earlier(NodeId id, KindSet kinds, const EventTest& test) const {
+    return latest(history, event.atNs - 1, kinds,
+                  [&](const Event& one) { return one.node == id && (!test || test(one)); });
 }
 
 MaybeCaption Context::sentence(KindSet endedBy) const {
     constexpr std::size_t kMaxCached = 512;
     if (sentences == nullptr || node() == nullptr) return std::nullopt;
     const EventRef ref = refOf(event);
-    bool hasEnded = false;
-    history.visitBack(nowNs, endedBy, kMaxEventsVisited, [&](const Event& later) {
-        if (later.atNs < ref.atNs || refOf(later) == ref) return false;
-        hasEnded = later.node == event.node;
-        return !hasEnded;
-    });
-    if (hasEnded) return std::nullopt;
+    const auto isOwn = [&ref](const Event& one) { return one.atNs < ref.atNs || refOf(one) == ref; };
+    const auto last =
+        latest(history, nowNs, endedBy, [&](const Event& one) { return isOwn(one) || one.node == event.node; });
+    if (last && !isOwn(*last)) return std::nullopt;
     if (sentences->size() > kMaxCached) sentences->clear();
     const auto [cached, isNew] = sentences->try_emplace(ref);
     if (isNew) {
@@ -110,9 +138,9 @@ MaybeCaption Context::sentence(KindSet endedBy) const {
     }
     const std::optional<FeedLine>& line = cached->second;
     if (!line) return std::nullopt;
-    const Candidate candidate = caption(withNames(line->text, state));
+    const CaptionFact candidate = caption(withNames(line->text, state));
     if (!line->quiet && isHeadline(line->text)) return candidate;
-    return stepping ? ranked(Rank::detail, candidate) : std::nullopt;
+    return stepping ? withKind(CaptionKind::detail, candidate) : std::nullopt;
 }
 
 }  // namespace raftarium::observe::captions

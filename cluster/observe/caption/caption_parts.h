@@ -6,7 +6,6 @@
 
 #pragma once
 
-#include "cluster/observe/caption/frame_caption.h"
 #include "cluster/observe/feed/feed_line.h"
 #include "cluster/observe/history.h"
 #include "cluster/observe/waits/waits.h"
@@ -19,8 +18,8 @@
 
 namespace raftarium::observe::captions {
 
-// The captions of one moment compete. The newest wins, unless an earlier one has a higher rank.
-enum class Rank : std::uint8_t {
+// The facts of one moment compete. The newest wins, unless an earlier one is of a kind that is listed later here.
+enum class CaptionKind : std::uint8_t {
     detail,     // only a Step is slow enough for it
     aftermath,  // a follower learns of a commit, or a late message changes nothing
     routine,    // an entry or a granted vote moves on
@@ -30,22 +29,26 @@ enum class Rank : std::uint8_t {
     commit,     // a leader commits, or a follower drops entries
     change,     // of the leader or the membership
     other,
+    state,  // sums up the whole cluster, so it is never joined with another fact
 };
 
-struct Candidate {
-    FrameCaption caption;
-    std::optional<Rank> rank{};  // otherwise the kind of event decides
+// A CaptionFact is one thing that a caption can say. Facts are chosen, ranked and joined before they become a text.
+struct CaptionFact {
+    CaptionKind kind = CaptionKind::other;
+    std::vector<base::Text> sentences;  // the statement, followed by its notes
+    TimeNs atNs = 0;
+    std::uint64_t entryIndex = 0;
+    EventRef event{};
 };
-using MaybeCaption = std::optional<Candidate>;
+using MaybeCaption = std::optional<CaptionFact>;
 
-inline MaybeCaption ranked(Rank rank, MaybeCaption candidate) {
-    if (candidate) candidate->rank = rank;
-    return candidate;
-}
+CaptionKind defaultKindOf(const Event& event);
+MaybeCaption withKind(CaptionKind kind, MaybeCaption fact);
+MaybeCaption withNote(MaybeCaption fact, base::TextTemplate note, std::vector<base::TextValue> values = {});
 inline constexpr base::TextTemplate kTwoSentences = RAFTARIUM_TEXT("Stores", "{0}. {1}");
-MaybeCaption withNote(MaybeCaption candidate, base::Text note);
 
 using SentenceCache = std::map<EventRef, std::optional<FeedLine>>;
+using EventTest = std::function<bool(const Event&)>;
 
 inline constexpr std::size_t kMaxEventsVisited = 20'000;
 
@@ -58,24 +61,38 @@ struct Context : Frame {
 
     const NodeState* node() const { return state.node(event.node); }
     std::string self() const { return state.nameOf(event.node); }
-    Candidate caption(base::TextTemplate pattern, std::vector<base::TextValue> values,
-                      std::uint64_t entryIndex = 0) const {
-        return {{{pattern, std::move(values)}, event.atNs, entryIndex}};
+    CaptionFact caption(base::TextTemplate pattern, std::vector<base::TextValue> values = {},
+                        std::uint64_t entryIndex = 0) const {
+        return {defaultKindOf(event), {{pattern, std::move(values)}}, event.atNs, entryIndex, refOf(event)};
     }
-    Candidate caption(const base::Text& text) const { return caption(text.pattern, text.values); }
+    CaptionFact caption(CaptionKind kind, base::TextTemplate pattern, std::vector<base::TextValue> values) const {
+        return {kind, {{pattern, std::move(values)}}, event.atNs, 0, refOf(event)};
+    }
+    CaptionFact caption(const base::Text& text) const { return caption(text.pattern, text.values); }
     // Returns the event's sentence in the feed, which holds until its node reports an event of one of these kinds.
     MaybeCaption sentence(KindSet endedBy) const;
     // By default, these are the event's own kind and the end of the node's process.
     MaybeCaption sentence() const { return sentence(kindSetOf(event) | kindSet<ProcessChanged, Shared<FullState>>()); }
     // Returns the node's latest event before this one that has one of the kinds and passes the test.
-    std::optional<Event> earlier(NodeId id, KindSet kinds, const std::function<bool(const Event&)>& test = {}) const;
+    std::optional<Event> earlier(NodeId id, KindSet kinds, const EventTest& test = {}) const;
 };
 
 inline bool isRunning(const NodeState* node) { return node != nullptr && node->process == ProcessState::running; }
+inline bool isLeader(const NodeState* node) { return isRunning(node) && node->role == Role::leader; }
+inline bool isMemberEntry(const LogEntry& entry) { return isMemberChange(entry.operation->kind); }
+bool isInternal(const LogEntry& entry);  // the nodes append such entries without a request from any client
+// Returns the first entry in (`after`, `last`] that passes the test, or null. Only the start of a long range is
+// searched.
+const LogEntry* findEntry(const LogView& log, std::uint64_t after, std::uint64_t last,
+                          const std::function<bool(const LogEntry&)>& test);
 
-inline bool addsLearner(const ActionTaken& action) {
-    return action.json.find(R"("learner":true)") != std::string::npos;
-}
+// Returns the latest event of these kinds up to `timeNs` that passes the test.
+std::optional<Event> latest(const History& history, TimeNs timeNs, KindSet kinds, const EventTest& test = {},
+                            std::size_t maxEvents = kMaxEventsVisited);
+
+// Joins the items with `pair`, and the last one with `lastPair`. There must be at least one.
+base::Text joined(const std::vector<base::Text>& items, base::TextTemplate pair, base::TextTemplate lastPair);
+inline base::Text render(const CaptionFact& fact) { return joined(fact.sentences, kTwoSentences, kTwoSentences); }
 // These return "n1, n2 and n3".
 base::TextValue listOf(const std::vector<base::TextValue>& items);
 base::TextValue nameList(const ClusterState& state, std::vector<NodeId> ids);
@@ -136,12 +153,12 @@ MaybeCaption describe(const Context& context, const Kind&) {
     return context.sentence();
 }
 
-// Returns the event's caption with its rank. `waits` are those of the frame.
+// Returns the event's fact. `waits` are those of the frame.
 MaybeCaption describeEvent(const Context& context, const std::vector<Wait>& waits);
 std::vector<Wait> waitsOf(const Frame& frame);
 // Adds the other things of the same moment to the caption of a Step that began at `fromNs` (step_caption.cpp).
-FrameCaption describeStep(const Frame& frame, TimeNs fromNs, const FrameCaption& caption,
-                          const std::vector<Wait>& waits, SentenceCache& sentences);
+CaptionFact describeStep(const Frame& frame, TimeNs fromNs, const CaptionFact& fact, const std::vector<Wait>& waits,
+                         SentenceCache& sentences);
 
 inline constexpr KindSet kRareKinds =
     kindSet<RoleChanged, VoteCast, VoteTally, LogTruncated, ConfigurationChanged, SnapshotProgress, ProcessChanged,

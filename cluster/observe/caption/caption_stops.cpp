@@ -3,7 +3,6 @@
 
 // This file decides where Step and Back stop.
 
-#include "cluster/observe/action_names.h"
 #include "cluster/observe/caption/caption_finder.h"
 #include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/caption/user_inputs.h"
@@ -20,19 +19,15 @@ using namespace captions;
 // Returns the time of the nearest event of these kinds that is later (1) or earlier (-1) than `timeNs`.
 std::optional<TimeNs> nearest(const History& history, TimeNs timeNs, KindSet kinds, int direction) {
     constexpr std::size_t kMaxDistance = 200'000;  // events
-    std::optional<TimeNs> found;
     if (direction < 0) {
-        history.visitBack(timeNs - 1, kinds, kMaxDistance, [&found](const Event& event) {
-            if (!isRoutineMessage(event)) found = event.atNs;
-            return !found;
-        });
-        return found;
+        const auto found = latest(history, timeNs - 1, kinds, std::not_fn(isRoutineMessage), kMaxDistance);
+        return found ? std::optional(found->atNs) : std::nullopt;
     }
     const std::size_t first = history.positionAt(timeNs), end = std::min(history.size(), first + kMaxDistance);
-    for (std::size_t position = first; position < end && !found; ++position)
-        if ((kindSetOf(history.at(position)) & kinds) != 0 && !isRoutineMessage(history.at(position)))
-            found = history.at(position).atNs;
-    return found;
+    for (std::size_t position = first; position < end; ++position)
+        if (const Event& event = history.at(position); (kindSetOf(event) & kinds) != 0 && !isRoutineMessage(event))
+            return event.atNs;
+    return std::nullopt;
 }
 
 // An event that is due at the very next instant is the first of a Step, and no frame of its own.
@@ -54,11 +49,8 @@ bool endsMoment(const History& history, TimeNs timeNs, KindSet kinds) {
         const std::optional<TimeNs> nextNs = nearest(history, timeNs, some, 1);
         return nextNs && *nextNs - timeNs <= withinNs;
     };
-    KindSet own = 0;
-    history.visitBack(timeNs, kinds, kMaxEventsVisited, [&own](const Event& event) {
-        own = kindSetOf(event);
-        return isRoutineMessage(event);
-    });
+    const auto last = latest(history, timeNs, kinds, std::not_fn(isRoutineMessage));
+    KindSet own = last ? kindSetOf(*last) : 0;
     if (own == kindSet<ActionTaken>()) own = kindSet<FaultsChanged>();
     return !follows(own, kBurstNs) &&
            (!follows(kinds, kMomentNs) || (isPausedAt(history, timeNs) && !hasStepJustBegun(history, timeNs)));
@@ -98,14 +90,8 @@ bool isInsideJump(const History& history, TimeNs timeNs, KindSet kinds) {
     const std::optional<TimeNs> nextNs = nearest(history, timeNs, kinds, 1);
     if (!nextNs || isInput(history.at(history.positionAt(*nextNs - 1)))) return false;
     if (const auto step = stepAt(history, timeNs)) return !step->isDelivery;
-    bool isTimeOut = false;
-    history.visitBack(
-        timeNs, kindSet<ClockChanged, ActionTaken>(), kMaxEventsVisited, [&isTimeOut](const Event& event) {
-            const auto* const action = std::get_if<ActionTaken>(&event.kind);
-            isTimeOut = action != nullptr && isAction(*action, "timeOut") && action->outcome == ActionOutcome::done;
-            return false;
-        });
-    return isTimeOut && nearest(history, timeNs, kindSet<ClockChanged>(), 1);
+    const auto last = latest(history, timeNs, kindSet<ClockChanged, ActionTaken>());
+    return last && isManualTimeout(*last) && nearest(history, timeNs, kindSet<ClockChanged>(), 1);
 }
 
 // Returns the nearest position that has an event of these kinds, or that comes just before an input.

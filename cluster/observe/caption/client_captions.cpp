@@ -20,6 +20,21 @@
 namespace raftarium::observe::captions {
 namespace {
 
+base::TextTemplate unansweredWriteText(const Context& context, const ClientStatus& client) {
+    if (client.findings.fate == EntryFate::committed)
+        return RAFTARIUM_TEXT("Caption", "{0} gets no response from {1}, although {2} was committed");
+    if (client.findings.fate == EntryFate::overwritten)
+        return RAFTARIUM_TEXT("Caption", "{0} gets no response from {1}, and does not know that {2} was overwritten");
+    if (!isRunning(context.state.node(client.node)))
+        return RAFTARIUM_TEXT("Caption", "{1} is not running, so {0} does not know whether {2} was written");
+    if (const auto wait = writeWait(context, client); wait && wait->isLost)
+        return RAFTARIUM_TEXT(
+            "Caption",
+            "{0} gets no response from {1}, because the forwarded request with {2} was lost, and nodes "
+            "never resend one. Only {0} can retry, without knowing whether it was written");
+    return RAFTARIUM_TEXT("Caption", "{0} gets no response from {1}, and does not know whether {2} was written");
+}
+
 MaybeCaption describeWrite(const Context& context, const ClientStatus& client) {
     const base::TextValue write = writeText(client.operation);
     const std::string node = context.state.nameOf(client.node);
@@ -30,9 +45,10 @@ MaybeCaption describeWrite(const Context& context, const ClientStatus& client) {
         return caption(RAFTARIUM_TEXT("Caption", "{0} sends {1} to {2}"), {client.name, write, node});
     if (client.phase == ClientPhase::answered) {
         if (client.error == telemetry::kCompareFailed) {
-            const Candidate failed = caption(
+            const CaptionFact failed = caption(
                 RAFTARIUM_TEXT("Caption", "{0}'s transaction is committed, but its compare fails"), {client.name});
-            return context.stepping ? withNote(failed, failedConditionText(client.operation)) : failed;
+            const base::Text reason = failedConditionText(client.operation);
+            return context.stepping ? withNote(failed, reason.pattern, reason.values) : failed;
         }
         if (const NodeId leader = client.findings.appendedBy;
             leader != 0 && leader != client.node && client.error.empty())
@@ -49,78 +65,34 @@ MaybeCaption describeWrite(const Context& context, const ClientStatus& client) {
         if (!context.busy || !client.error.empty() || !changesKeys(client.operation.kind)) return std::nullopt;
         return caption(RAFTARIUM_TEXT("Caption", "{0} confirms {1} to {2}"), {node, write, client.name});
     }
-    if (client.findings.fate == EntryFate::committed)
-        return caption(RAFTARIUM_TEXT("Caption", "{0} gets no response from {1}, although {2} was committed"),
-                       {client.name, node, write});
-    if (client.findings.fate == EntryFate::overwritten)
-        return caption(
-            RAFTARIUM_TEXT("Caption", "{0} gets no response from {1}, and does not know that {2} was overwritten"),
-            {client.name, node, write});
-    if (!isRunning(context.state.node(client.node)))
-        return caption(RAFTARIUM_TEXT("Caption", "{1} is not running, so {0} does not know whether {2} was written"),
-                       {client.name, node, write});
-    if (const auto wait = writeWait(context, client); wait && wait->isLost)
-        return caption(
-            RAFTARIUM_TEXT("Caption",
-                           "{0} gets no response from {1}, because the forwarded request with {2} was lost, and nodes "
-                           "never resend one. Only {0} can retry, without knowing whether it was written"),
-            {client.name, node, write});
-    return caption(
-        RAFTARIUM_TEXT("Caption", "{0} gets no response from {1}, and does not know whether {2} was written"),
-        {client.name, node, write});
+    return caption(unansweredWriteText(context, client), {client.name, node, write});
 }
 
 bool hasReadNewerEntry(const NodeState& node, const ClientStatus& client, std::uint64_t readIndex) {
     if (client.results.empty() || client.results.front().revision <= client.findings.keyRevision) return false;
-    constexpr std::uint64_t kMaxEntries = 256;
-    for (std::uint64_t index = readIndex + 1; index <= std::min(node.log.commitIndex, readIndex + kMaxEntries); ++index)
-        if (const LogEntry* const entry = node.log.find(index); entry != nullptr &&
-                                                                entry->operation->key == client.results.front().key &&
-                                                                entry->operation->value == client.results.front().value)
-            return true;
-    return false;
-}
-
-MaybeCaption withUnpublishedNode(const Context& context, NodeId id, MaybeCaption caption) {
-    const NodeState* const node = context.state.node(id);
-    if (!isRunning(node) || node->ready || node->leader != 0 || !node->evidence.isAllReported()) return caption;
-    // An observer that attaches later also finds a leaderless node not ready.
-    std::optional<bool> hasHadLeader;
-    context.history.visitBack(
-        context.nowNs, kindSet<ProcessChanged, RoleChanged>(), kMaxEventsVisited, [&](const Event& event) {
-            const auto* const change = std::get_if<RoleChanged>(&event.kind);
-            const auto* const process = std::get_if<ProcessChanged>(&event.kind);
-            if (event.node == id &&
-                (change != nullptr ? change->leader != 0 : process->state == ProcessState::starting))
-                hasHadLeader = change != nullptr;
-            return !hasHadLeader;
-        });
-    if (hasHadLeader.value_or(true)) return caption;
-    return withNote(std::move(caption),
-                    {RAFTARIUM_TEXT("Caption",
-                                    "etcd would not respond yet, because a starting member first waits for its "
-                                    "publish entry to commit"),
-                     {}});
+    const BasicOperation& result = client.results.front();
+    return findEntry(node.log, readIndex, node.log.commitIndex, [&result](const LogEntry& entry) {
+               return entry.operation->key == result.key && entry.operation->value == result.value;
+           }) != nullptr;
 }
 
 MaybeCaption describeRead(const Context& context, const ClientStatus& client) {
     const base::TextValue key = readTarget(client);
     const std::string node = context.state.nameOf(client.node);
+    const auto caption = [&](base::TextTemplate pattern) {
+        return context.caption(pattern, {clientName(client), key, node});
+    };
     if (client.phase == ClientPhase::waiting && !client.serializable && !hasReachedNode(context.state, client))
-        return context.caption(RAFTARIUM_TEXT("Caption", "{0} sends a read of {1} to {2}"),
-                               {clientName(client), key, node});
+        return caption(RAFTARIUM_TEXT("Caption", "{0} sends a read of {1} to {2}"));
     if (client.phase == ClientPhase::waiting)
-        return context.caption(
+        return caption(
             client.serializable
                 ? RAFTARIUM_TEXT("Caption", "{0} sends a serializable read of {1} to {2}")
                 : RAFTARIUM_TEXT(
                       "Caption",
-                      "{0}'s read of {1} is linearizable, so {2} waits until a majority confirms the leader"),
-            {clientName(client), key, node});
+                      "{0}'s read of {1} is linearizable, so {2} waits until a majority confirms the leader"));
     if (client.error.find(base::apiErrorText(base::ApiError::leaderChanged)) != std::string::npos)
-        return context.caption(
-            RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s request, because the leader changed while it waited"),
-            {clientName(client), node});
+        return describeRejection(context, client);
     const auto index =
         client.serializable ? std::nullopt : readIndexOf({context.history, context.state, context.event.atNs}, client);
     if (client.phase == ClientPhase::timedOut && index && context.state.node(client.node)->log.appliedIndex < *index)
@@ -130,13 +102,11 @@ MaybeCaption describeRead(const Context& context, const ClientStatus& client) {
                 "{0} gets no response from {2} to the read of {1}, because {2} has not applied the read index {3}"),
             {clientName(client), key, node, *index});
     if (client.phase == ClientPhase::timedOut && !client.serializable && isRunning(context.state.node(client.node)))
-        return context.caption(RAFTARIUM_TEXT("Caption",
-                                              "{0} gets no response from {2} to the read of {1}, because {2} could not "
-                                              "confirm that its data is current"),
-                               {clientName(client), key, node});
+        return caption(RAFTARIUM_TEXT("Caption",
+                                      "{0} gets no response from {2} to the read of {1}, because {2} could not "
+                                      "confirm that its data is current"));
     if (client.isUnanswered())
-        return context.caption(RAFTARIUM_TEXT("Caption", "{0} gets no response from {2} to the read of {1}"),
-                               {clientName(client), key, node});
+        return caption(RAFTARIUM_TEXT("Caption", "{0} gets no response from {2} to the read of {1}"));
     const base::TextValue result =
         client.results.empty() ? base::TextValue(base::Text{RAFTARIUM_TEXT("Caption", "no value for {0}"), {key}})
                                : base::TextValue(assignmentText(client.results.front()));
@@ -247,6 +217,9 @@ MaybeCaption describeDefragmented(const Context& context) {
 
 MaybeCaption describeRejection(const Context& context, const ClientStatus& client) {
     const std::string node = context.state.nameOf(client.node);
+    const auto caption = [&](base::TextTemplate pattern) {
+        return context.caption(pattern, {clientName(client), node});
+    };
     const bool isCompacted = client.error.find(base::apiErrorText(base::ApiError::compacted)) != std::string::npos;
     const NodeState* const own = context.state.node(client.node);
     if (const std::int64_t needed = client.revision > 0 ? client.revision + 1 : client.operation.revision;
@@ -257,17 +230,15 @@ MaybeCaption describeRejection(const Context& context, const ClientStatus& clien
                                               "revisions before {3} were compacted. {0} must read the key again"),
                                {clientName(client), node, needed, own->compactRevision});
     if (isCompacted && client.verb == ClientVerb::watch)
-        return context.caption(RAFTARIUM_TEXT("Caption",
-                                              "{1} cancels {0}'s watch, because the events that it needs were "
-                                              "compacted. {0} must read the key again"),
-                               {clientName(client), node});
+        return caption(RAFTARIUM_TEXT("Caption",
+                                      "{1} cancels {0}'s watch, because the events that it needs were "
+                                      "compacted. {0} must read the key again"));
     if (isCompacted && client.verb == ClientVerb::read && own != nullptr && own->compactRevision > 0)
         return context.caption(
             RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s read, because all revisions before {2} were compacted"),
             {clientName(client), node, own->compactRevision});
     if (isCompacted && client.verb == ClientVerb::read)
-        return context.caption(RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s read, because that revision was compacted"),
-                               {clientName(client), node});
+        return caption(RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s read, because that revision was compacted"));
     using enum base::ApiError;
     constexpr std::pair<base::ApiError, base::TextTemplate> kReasons[] = {
         {proposalDropped, RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s request, because no leader can append it now")},
@@ -284,9 +255,8 @@ MaybeCaption describeRejection(const Context& context, const ClientStatus& clien
         {leaseNotFound,
          RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s request, because the lease does not exist, or has ended")}};
     for (const auto& [error, reason] : kReasons)
-        if (client.error.find(base::apiErrorText(error)) != std::string::npos)
-            return context.caption(reason, {clientName(client), node});
-    return context.caption(RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s request"), {clientName(client), node});
+        if (client.error.find(base::apiErrorText(error)) != std::string::npos) return caption(reason);
+    return caption(RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s request"));
 }
 
 MaybeCaption describe(const Context& context, const Shared<ClientStatus>& reported) {
@@ -295,13 +265,14 @@ MaybeCaption describe(const Context& context, const Shared<ClientStatus>& report
     const auto client = std::ranges::find(state.clients, reported->name, &ClientStatus::name);
     if (client == state.clients.end() || client->changedNs != reported->changedNs) return std::nullopt;
     if (client->verb == ClientVerb::other && client->operation.kind == OperationKind::compact)
-        return context.caption(
-            RAFTARIUM_TEXT(
-                "Caption",
-                "A compaction is requested. It goes through the log, so that all nodes drop the same revisions"),
-            {});
+        return context.caption(RAFTARIUM_TEXT(
+            "Caption",
+            "A compaction is requested. It goes through the log, so that all nodes drop the same revisions"));
     const NodeState* const node = state.node(client->node);
     if (node == nullptr) return std::nullopt;
+    const auto caption = [&](base::TextTemplate pattern) {
+        return context.caption(pattern, {client->name, state.nameOf(client->node)});
+    };
     // The caption of a power failure or a fatal error says more than the connections that it breaks.
     const bool hasFailed =
         node->process == ProcessState::stopped && !node->left && !node->processText.empty() && node->exitSignal == 0;
@@ -309,18 +280,13 @@ MaybeCaption describe(const Context& context, const Shared<ClientStatus>& report
         return std::nullopt;
     if (client->verb == ClientVerb::lock) return describeLock(context, *client);
     if (client->phase == ClientPhase::notSent)
-        return context.caption(RAFTARIUM_TEXT("Caption", "{0} could not connect to {1}, so nothing was sent"),
-                               {client->name, state.nameOf(client->node)});
+        return caption(RAFTARIUM_TEXT("Caption", "{0} could not connect to {1}, so nothing was sent"));
     if (client->phase == ClientPhase::rejected) return describeRejection(context, *client);
     if (client->phase == ClientPhase::waiting && node->process == ProcessState::stopped)
-        return context.caption(RAFTARIUM_TEXT("Caption", "{0} cannot reach {1}, because {1} is down"),
-                               {client->name, state.nameOf(client->node)});
+        return caption(RAFTARIUM_TEXT("Caption", "{0} cannot reach {1}, because {1} is down"));
     if (client->phase == ClientPhase::waiting && node->process == ProcessState::paused)
-        return context.caption(RAFTARIUM_TEXT("Caption", "{0} cannot reach {1}, because {1} is frozen"),
-                               {client->name, state.nameOf(client->node)});
+        return caption(RAFTARIUM_TEXT("Caption", "{0} cannot reach {1}, because {1} is frozen"));
     if (client->verb == ClientVerb::write) return describeWrite(context, *client);
-    if (client->verb == ClientVerb::read && client->serializable && client->phase == ClientPhase::answered)
-        return withUnpublishedNode(context, client->node, describeRead(context, *client));
     if (client->verb == ClientVerb::read) return describeRead(context, *client);
     if (client->verb == ClientVerb::watch) return describeWatch(context, *client);
     return std::nullopt;
@@ -342,8 +308,7 @@ MaybeCaption describe(const Context& context, const ClientRequest& request) {
         if (const auto wait = writeWait(context, client); wait && wait->isLost)
             return context.caption(RAFTARIUM_TEXT("Caption",
                                                   "The membership change that was replaced by a no-op has timed out. "
-                                                  "It has had no effect"),
-                                   {});
+                                                  "It has had no effect"));
     if (isMemberChange(operation.kind) && !client.error.empty())
         if (auto refusal = describeRefusedChange(context, operation.kind, operation.member, client.error))
             return refusal;
@@ -357,8 +322,8 @@ MaybeCaption describe(const Context& context, const ClientRequest& request) {
         };
         if (std::ranges::none_of(context.state.calls, isRetry)) return describeRead(context, client);
         return withNote(describeRead(context, client),
-                        {RAFTARIUM_TEXT("Caption", "The read is sent again at {0}, because a read is safe to repeat"),
-                         {clockText(context.history, context.event.atNs)}});
+                        RAFTARIUM_TEXT("Caption", "The read is sent again at {0}, because a read is safe to repeat"),
+                        {clockText(context.history, context.event.atNs)});
     }
     const auto index = readIndexOf(context, client);
     if (!index) return std::nullopt;
@@ -392,11 +357,10 @@ MaybeCaption describe(const Context& context, const KeyRead& read) {
                 "{0} serves a serializable read of {1} at revision {2} without checking with the other nodes, "
                 "so it may be stale. The cluster is at revision {3}"),
             {context.self(), keysText(range), read.revision, context.state.revision});
-    const Candidate caption = context.caption(
+    return context.caption(
         read.serializable ? RAFTARIUM_TEXT("Caption", "{0} serves a serializable read of {1} at revision {2}")
                           : RAFTARIUM_TEXT("Caption", "{0} serves a linearizable read of {1} at revision {2}"),
         {context.self(), keysText(range), read.requestedRevision > 0 ? read.requestedRevision : read.revision});
-    return read.serializable ? withUnpublishedNode(context, context.event.node, caption) : caption;
 }
 
 // This is for other programs, as above.
@@ -418,15 +382,14 @@ MaybeCaption describe(const Context& context, const Compacted& compacted) {
     if (compacted.finished || node == nullptr || node->compactRevision != compacted.revision ||
         (context.state.leader != node->id && context.state.leader != 0))
         return std::nullopt;
-    const Candidate caption = context.caption(
+    const CaptionFact caption = context.caption(
         RAFTARIUM_TEXT("Caption", "The store is compacted, so revisions before {0} can no longer be read or watched"),
         {compacted.revision});
     if (!context.stepping) return caption;
     return withNote(
         caption,
-        {RAFTARIUM_TEXT("Caption",
-                        "Current values and the Raft log are kept, and the file shrinks only when it is defragmented"),
-         {}});
+        RAFTARIUM_TEXT("Caption",
+                       "Current values and the Raft log are kept, and the file shrinks only when it is defragmented"));
 }
 
 }  // namespace raftarium::observe::captions

@@ -10,7 +10,6 @@
 #include "cluster/observe/feed/feed_parts.h"
 #include "cluster/observe/feed/sentences.h"
 #include "cluster/observe/link_faults.h"
-#include "cluster/observe/paper_differences.h"
 
 #include <algorithm>
 
@@ -79,12 +78,11 @@ MaybeCaption describeRivals(const Context& context, const VoteTally& tally) {
     const ClusterState& state = context.state;
     const std::vector<const NodeState*> candidates = candidatesOf(state, tally.term);
     if (candidates.size() < 2 || state.term != tally.term || state.leader != 0) return std::nullopt;
-    std::optional<base::Text> tallies;
-    for (const NodeState* const candidate : candidates) {
-        const base::Text one{RAFTARIUM_TEXT("Caption", "{0} has {1}"),
-                             {candidate->name, candidate->tally->granted.size()}};
-        tallies = tallies ? base::Text{RAFTARIUM_TEXT("StateCaption", "{0}, {1}"), {*tallies, one}} : one;
-    }
+    std::vector<base::Text> tallies;
+    for (const NodeState* const candidate : candidates)
+        tallies.push_back(
+            {RAFTARIUM_TEXT("Caption", "{0} has {1}"), {candidate->name, candidate->tally->granted.size()}});
+    constexpr base::TextTemplate kComma = RAFTARIUM_TEXT("StateCaption", "{0}, {1}");
     const bool isSplit =
         std::ranges::none_of(candidates, [&](const NodeState* one) { return canStillWin(state, *one); });
     return context.caption(
@@ -93,7 +91,7 @@ MaybeCaption describeRivals(const Context& context, const VoteTally& tally) {
                   "Caption",
                   "Split vote in term {0}: {1}, and nobody can reach {2} votes, so a timer must expire again")
             : RAFTARIUM_TEXT("Caption", "Several candidates compete in term {0}: {1}, and the winner needs {2} votes"),
-        {tally.term, *tallies, tally.needed});
+        {tally.term, joined(tallies, kComma, kComma), tally.needed});
 }
 
 // The rejection ends the campaign, so its reason stays until the candidate has a leader.
@@ -188,11 +186,10 @@ MaybeCaption describeFollower(const Context& context, const RoleChanged& change)
                                               "arrives, and {0} cannot know that this leader is lost"),
                                {context.self(), context.state.nameOf(change.leader)});
     const MaybeCaption caption = context.sentence(kindSet<ProcessChanged>());
-    if (change.cause == RoleCause::quorumLost) return withNote(caption, {paper::kCheckQuorum, {}});
     // Until a rival has won, the tally's caption describes a lost election.
     const bool hasLostToRival = before == Role::candidate && context.state.leader != 0;
     if (!givesUp || (change.cause == RoleCause::voteLost && !hasLostToRival)) return caption;
-    return ranked(context.stepping ? Rank::decision : Rank::routine, caption);
+    return withKind(context.stepping ? CaptionKind::decision : CaptionKind::routine, caption);
 }
 
 MaybeCaption withStaleLeader(const Context& context, MaybeCaption caption) {
@@ -200,11 +197,12 @@ MaybeCaption withStaleLeader(const Context& context, MaybeCaption caption) {
     for (const auto& [id, node] : context.state.nodes)
         if (isRunning(&node) && !node.left && node.role == Role::leader && node.term < context.node()->term)
             return withNote(std::move(caption),
-                            {RAFTARIUM_TEXT("Caption", "{0} does not know yet, and still acts as leader of term {1}"),
-                             {node.name, node.term}});
+                            RAFTARIUM_TEXT("Caption", "{0} does not know yet, and still acts as leader of term {1}"),
+                            {node.name, node.term});
     return caption;
 }
 
+// A new leader's no-op is mentioned only if it decides the fate of an earlier entry.
 MaybeCaption withNoOp(const Context& context, MaybeCaption caption) {
     if (!caption || !context.stepping) return caption;
     const LogView& log = context.node()->log;
@@ -212,17 +210,13 @@ MaybeCaption withNoOp(const Context& context, MaybeCaption caption) {
     if (noOp == nullptr || noOp->operation->kind != OperationKind::noop || noOp->term != context.node()->term)
         return caption;
     const LogEntry* const old = log.find(log.lastIndex - 1);
-    if (old == nullptr || old->index <= context.state.commitIndex)
-        return withNote(
-            caption,
-            {RAFTARIUM_TEXT("Caption", "It appends a no-op, whose commit shows that all earlier entries are committed"),
-             {}});
-    caption->caption.entryIndex = old->index;
+    if (old == nullptr || old->index <= context.state.commitIndex || isInternal(*old)) return caption;
+    caption->entryIndex = old->index;
     return withNote(
-        caption, {RAFTARIUM_TEXT(
-                      "Caption",
-                      "It keeps {0} (entry {1}) from an earlier term, and will commit it together with its own no-op"),
-                  {writeText(*old->operation), old->index}});
+        caption,
+        RAFTARIUM_TEXT("Caption",
+                       "It keeps {0} (entry {1}) from an earlier term, and will commit it together with its own no-op"),
+        {writeText(*old->operation), old->index});
 }
 
 bool isSavingVote(const Context& context, const NodeState& voter, const VoteCast& vote) {
@@ -266,8 +260,8 @@ MaybeCaption withIgnoringLeader(const Context& context, const VoteCast& vote, Ma
         if (const auto& other = std::get<VoteCast>(event.kind);
             event.node == leader && other.result == vote.result && other.candidate == vote.candidate)
             return withNote(std::move(caption),
-                            {RAFTARIUM_TEXT("Caption", "The leader {0} ignores the request too, and keeps its term"),
-                             {context.state.nameOf(leader)}});
+                            RAFTARIUM_TEXT("Caption", "The leader {0} ignores the request too, and keeps its term"),
+                            {context.state.nameOf(leader)});
     return caption;
 }
 
@@ -277,7 +271,7 @@ MaybeCaption withEarlyTimeout(const Context& context, const RoleChanged& change,
     const Pace& pace = context.node()->pace;
     if (!hasJustStarted(context.history, context.event, pace.tickNs * pace.electionTicks)) return caption;
     return withNote(std::move(caption),
-                    {RAFTARIUM_TEXT("Caption", "A node that has just started skips most of its first timeout"), {}});
+                    RAFTARIUM_TEXT("Caption", "A node that has just started skips most of its first timeout"));
 }
 
 // Says what else Time out now has done, or has left as it was.
@@ -287,24 +281,23 @@ MaybeCaption withEffectsOfTimeout(const Context& context, MaybeCaption caption) 
     if (const TimeNs waitedNs = context.event.atNs - *askedNs; waitedNs > kBurstNs)
         return withNote(
             caption,
-            {RAFTARIUM_TEXT("Caption", "The clock first advanced by {0} ms, for the lost contact to be noticed"),
-             {milliseconds(waitedNs)}});
+            RAFTARIUM_TEXT("Caption", "The clock first advanced by {0} ms, for the lost contact to be noticed"),
+            {milliseconds(waitedNs)});
     for (const Flight& flight : context.history.flights(context.nowNs, context.nowNs)) {
         const Message& message = flight.message;
         if (flight.heldNs == 0 && flight.sentNs < *askedNs && flight.endNs > context.nowNs &&
             (message.kind == MessageKind::append || message.kind == MessageKind::heartbeat) &&
             isRunning(context.state.node(message.to)) && isLostTo(context.state, message.from, message.to))
             return withNote(caption,
-                            {RAFTARIUM_TEXT("Caption", "{0}'s last messages keep waiting for an election timeout"),
-                             {context.state.nameOf(message.from)}});
+                            RAFTARIUM_TEXT("Caption", "{0}'s last messages keep waiting for an election timeout"),
+                            {context.state.nameOf(message.from)});
     }
     for (const Event& event : context.eventsSince(*askedNs, kindSet<RoleChanged>()))
         if (std::get<RoleChanged>(event.kind).cause == RoleCause::forgotLeader && event.node != context.event.node &&
             context.node()->pace.checkQuorum)
-            return withNote(caption, {RAFTARIUM_TEXT("Caption",
-                                                     "This also skips the election timeout in which the lost leader's "
-                                                     "followers would ignore candidates"),
-                                      {}});
+            return withNote(caption, RAFTARIUM_TEXT("Caption",
+                                                    "This also skips the election timeout in which the lost leader's "
+                                                    "followers would ignore candidates"));
     return caption;
 }
 
@@ -344,7 +337,7 @@ MaybeCaption describe(const Context& context, const RoleChanged& change) {
     if (caption && context.stepping && change.role == Role::candidate && change.cause == RoleCause::transfer &&
         context.node()->pace.preVote)
         return withNote(caption,
-                        {RAFTARIUM_TEXT("Caption", "A transfer needs no pre-vote, because the leader has agreed"), {}});
+                        RAFTARIUM_TEXT("Caption", "A transfer needs no pre-vote, because the leader has agreed"));
     return change.role == Role::leader ? withStaleLeader(context, withNoOp(context, caption))
                                        : withEffectsOfTimeout(context, withEarlyTimeout(context, change, caption));
 }
@@ -372,15 +365,15 @@ MaybeCaption describe(const Context& context, const VoteCast& vote) {
     if (vote.result == VoteResult::granted) {
         if (!vote.preVote && (voter->term != vote.term || voter->votedFor != vote.candidate)) return std::nullopt;
         if (voter->role == Role::learner)
-            return ranked(
-                Rank::decision,
-                context.caption(vote.preVote ? RAFTARIUM_TEXT("Caption",
-                                                              "{0} has not learned of its promotion, but grants {1} a "
-                                                              "pre-vote, because {1} counts it as a voter")
-                                             : RAFTARIUM_TEXT("Caption",
-                                                              "{0} has not learned of its promotion, but votes for "
-                                                              "{1}, because {1} counts it as a voter"),
-                                {context.self(), candidate->name}));
+            return context.caption(CaptionKind::decision,
+                                   vote.preVote
+                                       ? RAFTARIUM_TEXT("Caption",
+                                                        "{0} has not learned of its promotion, but grants {1} a "
+                                                        "pre-vote, because {1} counts it as a voter")
+                                       : RAFTARIUM_TEXT("Caption",
+                                                        "{0} has not learned of its promotion, but votes for "
+                                                        "{1}, because {1} counts it as a voter"),
+                                   {context.self(), candidate->name});
         if (context.stepping && !vote.preVote && !voter->lacksRule) return describeVotes(context, vote);
         return context.caption(vote.preVote ? templateOf(Say::votedPre) : templateOf(Say::votedSeen),
                                {context.self(), state.nameOf(vote.candidate), vote.term});
@@ -394,17 +387,15 @@ MaybeCaption describe(const Context& context, const VoteCast& vote) {
     if (isLate && !hasHeldLink(state, vote.candidate) && !context.stepping) return std::nullopt;
     const std::optional<FeedLine> line = observe::describe(context.event, state);
     if (!line) return std::nullopt;
-    if (vote.result == VoteResult::oldTerm && !vote.preVote)
-        return withNote(context.caption(line->text), {paper::kNoReplyToOldTerm, {}});
     return withIgnoringLeader(context, vote, context.caption(line->text));
 }
 
 MaybeCaption describe(const Context& context, const VoteTally& tally) {
     const NodeState* const node = context.node();
     if (tally.result == TallyResult::lost) {
-        if (tally.preVote) return ranked(Rank::routine, context.sentence());
+        if (tally.preVote) return withKind(CaptionKind::routine, context.sentence());
         const bool isOpen = context.state.term == tally.term && context.state.leader == 0;
-        return isOpen ? withNote(context.sentence(), {paper::kLostElection, {}}) : std::nullopt;
+        return isOpen ? context.sentence() : std::nullopt;
     }
     // The candidate's own vote is no news.
     if (!tally.preVote && tally.result == TallyResult::pending && tally.granted.size() + tally.refused.size() > 1)

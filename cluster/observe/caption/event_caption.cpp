@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This file chooses the caption of one event, and gives it its rank.
+// This file chooses the fact of one event, and gives it its kind.
 
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/caption/caption_parts.h"
@@ -12,25 +12,22 @@
 
 namespace raftarium::observe::captions {
 
-namespace {
-
-Rank rankOf(const Event& event) {
+CaptionKind defaultKindOf(const Event& event) {
     if (const auto* const fired = std::get_if<RuleFired>(&event.kind))  // a stale rejection follows the one that counts
-        return fired->rule == Rule::staleAnswerIgnored ? Rank::echo : Rank::decision;
+        return fired->rule == Rule::staleAnswerIgnored ? CaptionKind::echo : CaptionKind::decision;
     if (const auto* const vote = std::get_if<VoteCast>(&event.kind))
-        return vote->result == VoteResult::logBehind ? Rank::decision : Rank::routine;
+        return vote->result == VoteResult::logBehind ? CaptionKind::decision : CaptionKind::routine;
     if (const auto* const action = std::get_if<ActionTaken>(&event.kind))
-        return isAction(*action, "resolveHeld") ? Rank::echo : Rank::other;
+        return isAction(*action, ActionKind::resolveHeld) ? CaptionKind::echo : CaptionKind::other;
     if (const auto* const change = std::get_if<RoleChanged>(&event.kind))
-        return change->role == Role::leader || change->role == Role::follower ? Rank::change : Rank::other;
+        return change->role == Role::leader || change->role == Role::follower ? CaptionKind::change
+                                                                              : CaptionKind::other;
     const KindSet kind = kindSetOf(event);
-    if (kind == kindSet<MessageDropped>()) return Rank::echo;
-    if (kind == kindSet<ConfigurationChanged>()) return Rank::change;
-    if ((kind & kindSet<CommitAdvanced, LogTruncated>()) != 0) return Rank::commit;
-    return (kind & kindSet<LogAppended, WalSynced, ProgressChanged>()) != 0 ? Rank::routine : Rank::other;
+    if (kind == kindSet<MessageDropped>()) return CaptionKind::echo;
+    if (kind == kindSet<ConfigurationChanged>()) return CaptionKind::change;
+    if ((kind & kindSet<CommitAdvanced, LogTruncated>()) != 0) return CaptionKind::commit;
+    return (kind & kindSet<LogAppended, WalSynced, ProgressChanged>()) != 0 ? CaptionKind::routine : CaptionKind::other;
 }
-
-}  // namespace
 
 bool isBusy(const Frame& frame) {
     constexpr int kMaxRequests = 6;
@@ -85,12 +82,10 @@ std::vector<Wait> waitsOf(const Frame& frame) {
 MaybeCaption describeEvent(const Context& context, const std::vector<Wait>& waits) {
     if (const auto wait = std::ranges::find(waits, context.event.atNs, &Wait::sinceNs);
         wait != waits.end() && !std::holds_alternative<CommitAdvanced>(context.event.kind))
-        return Candidate{{wait->sentence, wait->sinceNs, wait->entryIndex}, Rank::progress};
+        return CaptionFact{
+            CaptionKind::progress, {wait->sentence}, wait->sinceNs, wait->entryIndex, refOf(context.event)};
     if (isEndlessPreVote(context)) return std::nullopt;
-    MaybeCaption found =
-        std::visit([&context](const auto& kind) { return describe(context, kind); }, context.event.kind);
-    if (found && !found->rank) found->rank = rankOf(context.event);
-    return found;
+    return std::visit([&context](const auto& kind) { return describe(context, kind); }, context.event.kind);
 }
 
 }  // namespace raftarium::observe::captions

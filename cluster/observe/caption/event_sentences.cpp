@@ -36,9 +36,15 @@ std::size_t endOfMoment(const History& history, std::size_t position) {
     return position;
 }
 
-void addLine(const Event& event, const Candidate& candidate, std::vector<FeedLine>& lines) {
-    const base::Text& text = candidate.caption.text;
-    const bool isQuiet = candidate.rank < Rank::progress;
+// Returns whether `text` is `start`, or `start` with further sentences joined to it.
+bool extends(const base::Text& text, const base::Text& start) {
+    return text == start ||
+           (text.pattern == kTwoSentences && text.values[0].text && extends(*text.values[0].text, start));
+}
+
+void addLine(const Event& event, const CaptionFact& fact, std::vector<FeedLine>& lines) {
+    const base::Text text = render(fact);
+    const bool isQuiet = fact.kind < CaptionKind::progress;
     const auto first = std::ranges::lower_bound(lines, event.atNs - kMomentNs, {}, &FeedLine::atNs),
                last = std::ranges::upper_bound(lines, event.atNs, {}, &FeedLine::atNs);
     // An action's own line has its command.
@@ -49,11 +55,9 @@ void addLine(const Event& event, const Candidate& candidate, std::vector<FeedLin
         return;
     }
     // Several events of one moment may say the same thing, and the longest version is kept.
-    const std::string english = text.english();
     for (FeedLine& line : std::span(first, last)) {
-        const std::string said = line.text.english();
-        if (said == english || said.starts_with(english + ". ")) return;
-        if (!english.starts_with(said + ". ")) continue;
+        if (extends(line.text, text)) return;
+        if (!extends(text, line.text)) continue;
         line.text = text;
         line.quiet = line.quiet && isQuiet;
         return;
@@ -74,8 +78,7 @@ std::optional<FeedLine> lineAt(const History& history, std::size_t position) {
     const MaybeCaption candidate =
         describeEvent({frame, event, false, stepAt(history, frame.nowNs).has_value()}, waitsOf(frame));
     if (!candidate) return line;
-    return FeedLine{event.atNs, event.node, candidate->caption.text, line ? line->severity : std::uint8_t{0},
-                    refOf(event)};
+    return FeedLine{event.atNs, event.node, render(*candidate), line ? line->severity : std::uint8_t{0}, refOf(event)};
 }
 
 void addCaptions(History& history, TimeNs afterNs, TimeNs untilNs, std::vector<FeedLine>& lines) {

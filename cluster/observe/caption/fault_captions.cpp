@@ -11,7 +11,6 @@
 #include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/caption/state_caption.h"
 #include "cluster/observe/caption/user_inputs.h"
-#include "cluster/observe/etcd_differences.h"
 #include "cluster/observe/feed/feed_parts.h"
 #include "cluster/observe/feed/message_names.h"
 #include "cluster/observe/link_faults.h"
@@ -48,7 +47,7 @@ std::vector<LinkFaults> reportedLinks(const ClusterState& state) {
 
 MaybeCaption describeState(const Context& context) {
     if (!areFaultsKnown(context.state)) return std::nullopt;
-    return context.caption(stateCaption(context.state));
+    return withKind(CaptionKind::state, context.caption(stateCaption(context.state)));
 }
 
 MaybeCaption describePartition(const Context& context) {
@@ -67,15 +66,13 @@ MaybeCaption describePartition(const Context& context) {
 // Describes a value that all links share, or else one that most links do not have: that of the action's link, or the
 // highest.
 template <typename Value, typename Format>
-MaybeCaption describeWorstLink(const Context& context, const std::vector<LinkFaults>& links, Value LinkFaults::* value,
-                               Format format, Say one, Say all) {
-    const auto names = [&context](const char* end, NodeId id) {
-        return std::get<ActionTaken>(context.event.kind).json.find(end + context.state.nameOf(id) + '"') !=
-               std::string::npos;
-    };
+MaybeCaption describeWorstLink(const Context& context, const RecordedAction& action,
+                               const std::vector<LinkFaults>& links, Value LinkFaults::* value, Format format, Say one,
+                               Say all) {
     const auto rank = [&](const LinkFaults& link) {
         const bool isUnusual = 2 * std::ranges::count(links, link.*value, value) <= std::ssize(links);
-        const bool isNamed = names(R"("from":")", link.from) && names(R"("to":")", link.to);
+        const bool isNamed =
+            action.from == context.state.nameOf(link.from) && action.to == context.state.nameOf(link.to);
         return std::tuple(isUnusual && link.*value != 0, isUnusual && link.*value != 0 && isNamed, link.*value);
     };
     const LinkFaults worst = std::ranges::max(links, {}, rank);
@@ -84,13 +81,6 @@ MaybeCaption describeWorstLink(const Context& context, const std::vector<LinkFau
         return context.caption(templateOf(all), {format(worst.*value)});
     return context.caption(templateOf(one),
                            {context.state.nameOf(worst.from), context.state.nameOf(worst.to), format(worst.*value)});
-}
-
-// The action names its message as "n1:42" or "n1:42@INCARNATION".
-bool namesMessage(const ActionTaken& action, const ClusterState& state, const MessageKey& key) {
-    const std::string name = '"' + state.nameOf(key.sender) + ':' + std::to_string(key.counter);
-    return action.json.find(name + '"') != std::string::npos ||
-           action.json.find(name + '@' + std::to_string(key.incarnation) + '"') != std::string::npos;
 }
 
 base::TextTemplate effectOfCopy(MessageKind kind) {
@@ -116,62 +106,62 @@ base::TextTemplate effectOfCopy(MessageKind kind) {
     }
 }
 
-MaybeCaption describeDuplicate(const Context& context, const ActionTaken& action) {
-    if (action.json.find(R"("duplicate")") == std::string::npos) return std::nullopt;
+MaybeCaption describeDuplicate(const Context& context, const RecordedAction& action) {
+    if (!action.duplicatesMessage) return std::nullopt;
     const ClusterState& state = context.state;
-    std::optional<Message> message;
-    context.history.visitBack(context.event.atNs, kindSet<MessageDelayed>(), kMaxEventsVisited,
-                              [&](const Event& event) {
-                                  const Message& delayed = std::get<MessageDelayed>(event.kind).message;
-                                  if (namesMessage(action, state, delayed.key)) message = delayed;
-                                  return !message;
-                              });
+    const auto delayed =
+        latest(context.history, context.event.atNs, kindSet<MessageDelayed>(), [&](const Event& event) {
+            const MessageKey& key = std::get<MessageDelayed>(event.kind).message.key;
+            return key.counter == action.counter && state.nameOf(key.sender) == action.sender &&
+                   (action.incarnation == 0 || key.incarnation == action.incarnation);
+        });
+    if (!delayed) return std::nullopt;
+    const Message& message = std::get<MessageDelayed>(delayed->kind).message;
     // A forwarded write is never duplicated.
-    if (!message || message->kind == MessageKind::proposal || !isRunning(state.node(message->to)) ||
-        faultsOf(state, message->from, message->to).cut)
+    if (message.kind == MessageKind::proposal || !isRunning(state.node(message.to)) ||
+        faultsOf(state, message.from, message.to).cut)
         return std::nullopt;
-    const Candidate caption =
+    const CaptionFact caption =
         context.caption(RAFTARIUM_TEXT("Caption", "{0}'s {2} to {1} was duplicated, so it is delivered twice"),
-                        {state.nameOf(message->from), state.nameOf(message->to), nameOf(*message)});
-    return context.stepping ? withNote(caption, {effectOfCopy(message->kind), {}}) : caption;
+                        {state.nameOf(message.from), state.nameOf(message.to), nameOf(message)});
+    return context.stepping ? withNote(caption, effectOfCopy(message.kind)) : caption;
+}
+
+// Returns the last action up to this event if it is of this kind. Comparisons of the stores do not count.
+std::optional<Event> lastActionIf(const Context& context, ActionKind kind) {
+    const auto last = latest(context.history, context.event.atNs, kindSet<ActionTaken>(), [](const Event& event) {
+        return !isAction(std::get<ActionTaken>(event.kind), ActionKind::compareStores);
+    });
+    return last && isAction(std::get<ActionTaken>(last->kind), kind) ? last : std::nullopt;
 }
 
 // The node's restart and the other nodes' removal are parts of this action.
 MaybeCaption describeForcedCluster(const Context& context) {
-    MaybeCaption caption;
-    context.history.visitBack(context.event.atNs, kindSet<ActionTaken>(), kMaxEventsVisited, [&](const Event& event) {
-        const auto& action = std::get<ActionTaken>(event.kind);
-        const NodeState* const node = context.state.node(event.node);
-        if (isAction(action, "forceNewCluster") && action.outcome == ActionOutcome::done && isRunning(node) &&
-            node->evidence.isAllReported())
-            caption =
-                context.caption(templateOf(Say::forcedNew), {node->name, base::Text{kForcedCluster.sentence, {}}});
-        return isAction(action, kCompareStoresAction);
-    });
-    return ranked(Rank::change, caption);
+    const auto forced = lastActionIf(context, ActionKind::forceNewCluster);
+    if (!forced || std::get<ActionTaken>(forced->kind).outcome != ActionOutcome::done) return std::nullopt;
+    const NodeState* const node = context.state.node(forced->node);
+    if (node == nullptr || !isRunning(node) || !node->evidence.isAllReported()) return std::nullopt;
+    return context.caption(CaptionKind::change, templateOf(Say::forcedNew), {node->name});
 }
 
 MaybeCaption describeTimeout(const Context& context) {
-    constexpr std::uint64_t kMaxEntries = 256;
     MaybeCaption caption = context.sentence(kindSet<RoleChanged, ProcessChanged>());
     const NodeState* const node = context.node();
     if (!isRunning(node)) return caption;
-    const LogView& log = node->log;
-    for (std::uint64_t index = log.appliedIndex + 1; index <= std::min(log.commitIndex, log.appliedIndex + kMaxEntries);
-         ++index)
-        if (const LogEntry* const entry = log.find(index); entry != nullptr && isMemberChange(entry->operation->kind))
-            return withNote(std::move(caption),
-                            {RAFTARIUM_TEXT("Caption",
-                                            "{0} does not campaign until it has applied the membership change in entry "
-                                            "{1}, because it would count votes by the old configuration"),
-                             {node->name, index}});
+    if (const LogEntry* const entry =
+            findEntry(node->log, node->log.appliedIndex, node->log.commitIndex, isMemberEntry))
+        return withNote(std::move(caption),
+                        RAFTARIUM_TEXT("Caption",
+                                       "{0} does not campaign until it has applied the membership change in entry "
+                                       "{1}, because it would count votes by the old configuration"),
+                        {node->name, entry->index});
     if (node->evidence.isAllReported() && std::ranges::count(context.state.configuration.voters, node->id) > 0 &&
         std::ranges::count(node->configuration.voters, node->id) == 0)
         return withNote(std::move(caption),
-                        {RAFTARIUM_TEXT("Caption",
-                                        "{0} does not campaign, because it has not applied the membership change that "
-                                        "makes it a voter"),
-                         {node->name}});
+                        RAFTARIUM_TEXT("Caption",
+                                       "{0} does not campaign, because it has not applied the membership change that "
+                                       "makes it a voter"),
+                        {node->name});
     return caption;
 }
 
@@ -185,8 +175,8 @@ MaybeCaption withLostQuorum(const Context& context, MaybeCaption caption) {
         !areFaultsKnown(state))
         return caption;
     return withNote(std::move(caption),
-                    {RAFTARIUM_TEXT("Caption", "That leaves {0} of {1} voters running, and the quorum is {2}"),
-                     {up, voters.size(), quorum}});
+                    RAFTARIUM_TEXT("Caption", "That leaves {0} of {1} voters running, and the quorum is {2}"),
+                    {up, voters.size(), quorum});
 }
 
 // Messages wait at their receiver, so they vanish from a paused stage when it stops.
@@ -199,36 +189,38 @@ MaybeCaption withLostMessages(const Context& context, MaybeCaption caption, Time
     });
     if (lost.empty()) return caption;
     const Message& message = lost.front().message;
-    return withNote(std::move(caption),
-                    lost.size() == 1
-                        ? base::Text{RAFTARIUM_TEXT("Caption", "{0}'s {2} to {1} was in flight, and is lost"),
-                                     {context.state.nameOf(message.from), context.self(), nameOf(message)}}
-                        : base::Text{RAFTARIUM_TEXT("Caption", "The {0} messages that were in flight to {1} are lost"),
-                                     {lost.size(), context.self()}});
+    if (lost.size() > 1)
+        return withNote(std::move(caption),
+                        RAFTARIUM_TEXT("Caption", "The {0} messages that were in flight to {1} are lost"),
+                        {lost.size(), context.self()});
+    return withNote(std::move(caption), RAFTARIUM_TEXT("Caption", "{0}'s {2} to {1} was in flight, and is lost"),
+                    {context.state.nameOf(message.from), context.self(), nameOf(message)});
 }
 
 MaybeCaption describeStart(const Context& context, const ProcessChanged& process, const NodeState& own) {
     // A new member's start is a part of its joining, and any start is old news after a campaign.
     const MaybeCaption caption = context.sentence(kindSet<VoteTally>());
-    if (own.log.lastIndex == 0) return ranked(Rank::aftermath, caption);
+    if (own.log.lastIndex == 0) return withKind(CaptionKind::aftermath, caption);
     if (process.state != ProcessState::starting || !own.known || context.nowNs - context.event.atNs >= kSameTimeNs)
         return caption;
     if (own.role == Role::leader && own.configuration.voters.size() == 1)
-        return withNote(caption, {RAFTARIUM_TEXT("Caption",
-                                                 "{0} is the only voter, so it elects itself as leader of term {1} "
-                                                 "without waiting for a timeout"),
-                                  {own.name, own.term}});
+        return withNote(caption,
+                        RAFTARIUM_TEXT("Caption",
+                                       "{0} is the only voter, so it elects itself as leader of term {1} "
+                                       "without waiting for a timeout"),
+                        {own.name, own.term});
     if (own.role != Role::follower && own.role != Role::learner) return caption;
     if (own.log.firstIndex > 1)
-        return withNote(caption, {RAFTARIUM_TEXT("Caption",
-                                                 "It reads its term {0}, its vote, its snapshot up to entry {1} "
-                                                 "and any later entries from disk, and waits for a leader"),
-                                  {own.term, own.log.firstIndex - 1}});
+        return withNote(caption,
+                        RAFTARIUM_TEXT("Caption",
+                                       "It reads its term {0}, its vote, its snapshot up to entry {1} "
+                                       "and any later entries from disk, and waits for a leader"),
+                        {own.term, own.log.firstIndex - 1});
     return withNote(caption,
-                    {RAFTARIUM_TEXT("Caption",
-                                    "It reads its term {0}, its vote and its log up to entry {1} from disk, "
-                                    "replays the committed entries that its store lacks, and waits for a leader"),
-                     {own.term, own.log.lastIndex}});
+                    RAFTARIUM_TEXT("Caption",
+                                   "It reads its term {0}, its vote and its log up to entry {1} from disk, "
+                                   "replays the committed entries that its store lacks, and waits for a leader"),
+                    {own.term, own.log.lastIndex});
 }
 
 // A cluster with given logs is paused at this moment, and it does not matter which node was the last to start.
@@ -236,20 +228,16 @@ bool isFirstStart(const Context& context) {
     const auto isIdle = [](const auto& entry) {
         return entry.second.incarnation != 0 && entry.second.leader == 0 && entry.second.rules.empty();
     };
-    if (!std::ranges::all_of(context.state.nodes, isIdle)) return false;
-    bool followsStart = false;
-    context.history.visitBack(context.event.atNs, kindSet<ActionTaken>(), kMaxEventsVisited, [&](const Event& event) {
-        const auto& action = std::get<ActionTaken>(event.kind);
-        followsStart = isAction(action, "startAll");
-        return isAction(action, kCompareStoresAction);
-    });
-    return followsStart;
+    return std::ranges::all_of(context.state.nodes, isIdle) && lastActionIf(context, ActionKind::startAll);
+}
+
+std::optional<Event> earlierProcess(const Context& context, ProcessState state) {
+    return context.earlier(context.event.node, kindSet<ProcessChanged>(),
+                           [state](const Event& event) { return std::get<ProcessChanged>(event.kind).state == state; });
 }
 
 bool hasStartedSinceRemoval(const Context& context) {
-    const auto start = context.earlier(context.event.node, kindSet<ProcessChanged>(), [](const Event& event) {
-        return std::get<ProcessChanged>(event.kind).state == ProcessState::starting;
-    });
+    const auto start = earlierProcess(context, ProcessState::starting);
     if (!start) return false;
     const ClusterState then = context.history.stateBefore(context.history.positionAt(start->atNs));
     return then.node(context.event.node) != nullptr && then.node(context.event.node)->left;
@@ -280,16 +268,16 @@ MaybeCaption describeHealedDisks(const Context& context) {
 
 MaybeCaption describe(const Context& context, const ActionTaken& action) {
     if (changesMembers(action)) return describeMemberRequest(context, action);
+    const RecordedAction decoded = decodeAction(action);
     if (action.outcome == ActionOutcome::done) {
-        if (isAction(action, "forceNewCluster")) return describeForcedCluster(context);
-        if (isAction(action, "restoreCluster"))
+        if (decoded.kind == ActionKind::forceNewCluster) return describeForcedCluster(context);
+        if (decoded.kind == ActionKind::restoreCluster)
             return context.caption(RAFTARIUM_TEXT("Caption",
                                                   "All nodes are restored from a backup. They form a new cluster with "
-                                                  "a new log, and every later write is gone"),
-                                   {});
-        if (isAction(action, "resolveHeld")) return describeDuplicate(context, action);
-        if (isAction(action, "defragment")) return describeDefragmented(context);
-        if (isAction(action, "timeOut")) return describeTimeout(context);
+                                                  "a new log, and every later write is gone"));
+        if (decoded.kind == ActionKind::resolveHeld) return describeDuplicate(context, decoded);
+        if (decoded.kind == ActionKind::defragment) return describeDefragmented(context);
+        if (decoded.kind == ActionKind::timeOut) return describeTimeout(context);
     }
     if (const auto comparison = storeComparisonIn(action)) {
         const auto hasLeft = [&context](NodeId id) {
@@ -299,17 +287,19 @@ MaybeCaption describe(const Context& context, const ActionTaken& action) {
         if (std::ranges::any_of(comparison->nodes(), hasLeft)) return std::nullopt;
         return context.caption(comparisonSummary(*comparison, context.state));
     }
-    const bool heals = isAction(action, "healAll") || isAction(action, "healLink");
-    const bool cuts = isAction(action, "partition") || isAction(action, "cutLink");
-    const bool drops = isAction(action, "dropOnLink"), delays = isAction(action, "delayLink");
-    if (!(heals || cuts || drops || delays || isAction(action, "holdLink")) || action.outcome != ActionOutcome::done ||
-        action.json.find(R"("timers")") != std::string::npos)
+    const bool heals = decoded.kind == ActionKind::healAll || decoded.kind == ActionKind::healLink;
+    const bool cuts = decoded.kind == ActionKind::partition || decoded.kind == ActionKind::cutLink;
+    const bool drops = decoded.kind == ActionKind::dropOnLink, delays = decoded.kind == ActionKind::delayLink;
+    if (!(heals || cuts || drops || delays || decoded.kind == ActionKind::holdLink) ||
+        action.outcome != ActionOutcome::done || decoded.targetsTimers)
         return std::nullopt;
     const std::vector<LinkFaults> links = reportedLinks(context.state);
     if (links.empty()) return std::nullopt;
     const auto percent = [](double share) { return std::lround(share * 100); };
-    if (drops) return describeWorstLink(context, links, &LinkFaults::dropShare, percent, Say::lossy, Say::allLossy);
-    if (delays) return describeWorstLink(context, links, &LinkFaults::delayNs, milliseconds, Say::slow, Say::allSlow);
+    if (drops)
+        return describeWorstLink(context, decoded, links, &LinkFaults::dropShare, percent, Say::lossy, Say::allLossy);
+    if (delays)
+        return describeWorstLink(context, decoded, links, &LinkFaults::delayNs, milliseconds, Say::slow, Say::allSlow);
     if (std::ranges::all_of(links, &LinkFaults::hold)) return context.caption(templateOf(Say::allHeld), {});
     const bool isHealthy = std::ranges::all_of(links, [&links](const LinkFaults& link) {
         return !link.cut && !link.hold && link.dropShare == 0 && link.delayNs == links.front().delayNs;
@@ -328,24 +318,21 @@ MaybeCaption describe(const Context& context, const ProcessChanged& process) {
     if (own->left && process.state == ProcessState::starting && own->process != ProcessState::stopped)
         return context.caption(RAFTARIUM_TEXT("Caption", "{0} starts, but cannot rejoin, because it was removed"),
                                {context.self()});
-    if (own->left && process.state == ProcessState::stopped && own->process == process.state &&
-        exitedAsRemoved(process.text) && hasStartedSinceRemoval(context))
+    const bool hasExited = own->left && process.state == ProcessState::stopped && own->process == process.state;
+    if (hasExited && exitedAsRemoved(process.text) && hasStartedSinceRemoval(context))
         return context.caption(RAFTARIUM_TEXT("Caption",
                                               "{0} exits, because it was removed. It can rejoin only as a new member "
                                               "with an empty data directory"),
                                {context.self()});
-    if (own->left)
-        return context.stepping && own->process == ProcessState::stopped && process.state == own->process
-                   ? ranked(Rank::decision, context.caption(exitOfRemoved(*own), {context.self()}))
-                   : std::nullopt;
+    if (hasExited && context.stepping)
+        return context.caption(CaptionKind::decision, exitOfRemoved(*own), {context.self()});
+    if (own->left) return std::nullopt;
     if (process.state == ProcessState::starting || process.state == ProcessState::running) {
         if (MaybeCaption rejoining = describeNewMember(context)) return rejoining;
         if (own->process != process.state && !isRunning(own)) return std::nullopt;
         const MaybeCaption caption = describeStart(context, process, *own);
         // A restart leaves no time for a caption of the exit.
-        const auto exit = context.earlier(own->id, kindSet<ProcessChanged>(), [](const Event& event) {
-            return std::get<ProcessChanged>(event.kind).state == ProcessState::stopped;
-        });
+        const auto exit = earlierProcess(context, ProcessState::stopped);
         return exit ? withLostMessages(context, caption, exit->atNs) : caption;
     }
     const auto isUp = [](const auto& entry) {
@@ -354,9 +341,9 @@ MaybeCaption describe(const Context& context, const ProcessChanged& process) {
     if (!process.powerFailure || std::ranges::any_of(nodes, isUp)) {
         if (own->process != process.state) return std::nullopt;
         const MaybeCaption caption = withLostQuorum(context, context.sentence(0));
-        return ranked(Rank::change, own->exitSignal == 0 && !process.text.empty()
-                                        ? caption
-                                        : withLostMessages(context, caption, context.event.atNs));
+        return withKind(CaptionKind::change, own->exitSignal == 0 && !process.text.empty()
+                                                 ? caption
+                                                 : withLostMessages(context, caption, context.event.atNs));
     }
     for (const auto& [id, node] : nodes) {
         const LogEntry& lost = node.overwritten;
@@ -370,8 +357,7 @@ MaybeCaption describe(const Context& context, const ProcessChanged& process) {
                 RAFTARIUM_TEXT("Caption", "All nodes lose power. No disk had synced {0} (entry {1}), so it is lost"),
                 {writeText(*lost.operation), lost.index}, lost.index);
     }
-    return context.caption(RAFTARIUM_TEXT("Caption", "All nodes lose power, but keep what they had synced to disk"),
-                           {});
+    return context.caption(RAFTARIUM_TEXT("Caption", "All nodes lose power, but keep what they had synced to disk"));
 }
 
 MaybeCaption describe(const Context& context, const DiskChanged& change) {
@@ -380,9 +366,6 @@ MaybeCaption describe(const Context& context, const DiskChanged& change) {
     if (change.faults.none()) return describeHealedDisks(context);
     if (change.faults.syncDelayNs == 0 || change.faults.failNext) return context.sentence();
     const std::string delay = milliseconds(change.faults.syncDelayNs);
-    if (leadsDespiteSlowDisk(context.state, node->id, change.faults))
-        return context.caption(templateOf(Say::leadersDiskSlow),
-                               {context.self(), delay, base::Text{kSlowLeaderDisk.sentence, {}}});
     if (hangs(change.faults)) return context.caption(templateOf(Say::diskFrozen), {context.self()});
     const std::vector<NodeId> ids = memberIds(context.state);
     if (ids.size() < 2 ||

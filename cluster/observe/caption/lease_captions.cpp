@@ -22,7 +22,7 @@ const ClientStatus* holderOf(const ClusterState& state, const Lease& lease) {
     return holder == state.clients.end() ? nullptr : &*holder;
 }
 
-Candidate describeRenewal(const Context& context, const Lease& lease) {
+CaptionFact describeRenewal(const Context& context, const Lease& lease) {
     const ClientStatus* const holder = holderOf(context.state, lease);
     const base::Text name = holder != nullptr ? base::Text{RAFTARIUM_TEXT("Caption", "{0}'s lease"), {holder->name}}
                                               : base::Text{RAFTARIUM_TEXT("Caption", "lease {0}"),
@@ -35,7 +35,7 @@ Candidate describeRenewal(const Context& context, const Lease& lease) {
 
 MaybeCaption describeRestartedLease(const Context& context, const Lease& lease) {
     const NodeState* const node = context.node();
-    if (!isRunning(node) || node->role != Role::leader || !node->leases.contains(lease.id)) return std::nullopt;
+    if (node == nullptr || !isLeader(node) || !node->leases.contains(lease.id)) return std::nullopt;
     if (const ClientStatus* const holder = holderOf(context.state, lease))
         return context.caption(
             RAFTARIUM_TEXT("Caption",
@@ -54,25 +54,23 @@ MaybeCaption describeGrant(const Context& context, const Lease& lease) {
         if (const LogEntry* const entry = log.find(log.commitIndex - back);
             entry != nullptr && entry->operation->kind == OperationKind::leaseGrant &&
             entry->operation->lease == lease.id && entry->operation->number < lease.ttlSeconds)
-            return ranked(Rank::change,
-                          context.caption(RAFTARIUM_TEXT("Caption",
-                                                         "Lease {0} is granted for {1} s instead of {2} s, so that it "
-                                                         "can outlast an election. The minimum is 1.5 times the "
-                                                         "election timeout that the node started with"),
-                                          {base::leaseIdText(lease.id), lease.ttlSeconds, entry->operation->number}));
+            return context.caption(CaptionKind::change,
+                                   RAFTARIUM_TEXT("Caption",
+                                                  "Lease {0} is granted for {1} s instead of {2} s, so that it "
+                                                  "can outlast an election. The minimum is 1.5 times the "
+                                                  "election timeout that the node started with"),
+                                   {base::leaseIdText(lease.id), lease.ttlSeconds, entry->operation->number});
     return caption;
 }
 
 // Without a leader, the feed has a line for each node that applies a grant or a revocation.
 bool wasReportedBefore(const Context& context, const LeaseChanged& change) {
-    bool found = false;
-    context.history.visitBack(context.event.atNs - 1, kindSet<LeaseChanged>(), kMaxEventsVisited / 10,
-                              [&](const Event& event) {
-                                  const auto& earlier = std::get<LeaseChanged>(event.kind);
-                                  found = earlier.lease.id == change.lease.id && earlier.kind == change.kind;
-                                  return !found;
-                              });
-    return found;
+    const auto isSame = [&change](const Event& event) {
+        const auto& one = std::get<LeaseChanged>(event.kind);
+        return one.lease.id == change.lease.id && one.kind == change.kind;
+    };
+    return latest(context.history, context.event.atNs - 1, kindSet<LeaseChanged>(), isSame, kMaxEventsVisited / 10)
+        .has_value();
 }
 
 bool hasExpiredBefore(const Context& context, const Lease& lease) {
@@ -115,19 +113,12 @@ MaybeCaption describeLock(const Context& context, const ClientStatus& client) {
     if (client.revision == 0) {
         if (client.phase == ClientPhase::rejected) return describeRejection(context, client);
         if (client.phase != ClientPhase::waiting) return std::nullopt;
-        if (holder != nullptr && !client.results.empty()) {
-            const Candidate caption = context.caption(
+        if (holder != nullptr && !client.results.empty())
+            return context.caption(
                 holder->phase == ClientPhase::answered
                     ? RAFTARIUM_TEXT("Caption", "{0} waits for the lock, which {1} holds by renewing a lease")
                     : RAFTARIUM_TEXT("Caption", "{0} waits for the lock, which {1} holds but cannot renew"),
                 {client.name, holder->name});
-            return withNote(
-                caption,
-                {RAFTARIUM_TEXT(
-                     "Caption",
-                     "Unlike in etcd's own lock, a waiter has no key of its own, and only watches the lock's key"),
-                 {}});
-        }
         return context.caption(RAFTARIUM_TEXT("Caption", "{0} requests the lock through {1}"), {client.name, node});
     }
     if (client.phase == ClientPhase::rejected)
@@ -157,11 +148,11 @@ MaybeCaption describeLock(const Context& context, const ClientStatus& client) {
 MaybeCaption describe(const Context& context, const LeaseChanged& change) {
     if (change.cause == LeaseCause::newLeader) return describeRestartedLease(context, change.lease);
     const NodeState* const node = context.node();
-    const bool leads = isRunning(node) && node->role == Role::leader;
+    const bool leads = isLeader(node);
     if (!leads && wasReportedBefore(context, change)) return std::nullopt;
     if (change.kind == LeaseChange::granted) return describeGrant(context, change.lease);
     if (change.kind == LeaseChange::renewed && context.stepping && leads)
-        return ranked(Rank::detail, describeRenewal(context, change.lease));
+        return withKind(CaptionKind::detail, describeRenewal(context, change.lease));
     if (change.kind != LeaseChange::revoked && (change.kind != LeaseChange::expired || !leads)) return std::nullopt;
     if (change.kind == LeaseChange::expired && hasExpiredBefore(context, change.lease))
         return context.caption(RAFTARIUM_TEXT("Caption",

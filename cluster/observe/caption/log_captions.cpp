@@ -38,7 +38,8 @@ bool isNotable(const LogEntry& entry) {  // a cluster starts with the membership
     return changesKeys(entry.operation->kind) || (isMemberChange(entry.operation->kind) && entry.term > 1);
 }
 
-// If there is no write, a Step follows any other entry, and so does a request during a pause.
+// If there is no write, a Step follows any other entry, and so does a request during a pause. An internal entry counts
+// only if it takes other entries along.
 std::vector<const LogEntry*> subjectsIn(const Context& context, const LogView& log, std::uint64_t after,
                                         std::uint64_t last) {
     std::vector<const LogEntry*> subjects = writesIn(log, after, last);
@@ -47,7 +48,8 @@ std::vector<const LogEntry*> subjectsIn(const Context& context, const LogView& l
     const auto call = context.state.calls.find(entry->requestId);
     const bool isInput = call != context.state.calls.end() && isFromOtherProgram(call->second) &&
                          isPausedAt(context.history, context.event.atNs);
-    if (context.stepping || isNotable(*entry) || isInput) subjects.push_back(entry);
+    const bool isStepNews = context.stepping && findEntry(log, after, last, std::not_fn(isInternal)) != nullptr;
+    if (isStepNews || isNotable(*entry) || isInput) subjects.push_back(entry);
     return subjects;
 }
 
@@ -105,28 +107,25 @@ MaybeCaption describeMemberChange(const Context& context, const NodeState& leade
         return context.caption(
             RAFTARIUM_TEXT("Caption",
                            "{0} appends a membership change as entry {1}, because a cut link still counts as connected "
-                           "here. etcd would reject it once the connections have timed out"),
+                           "here"),
             {leader.name, entry.index}, entry.index);
-    const Candidate caption =
+    const CaptionFact caption =
         context.caption(RAFTARIUM_TEXT("Caption",
                                        "{0} appends a membership change as entry {1}. It takes effect after it is "
-                                       "committed, and not at once as in the paper"),
+                                       "committed"),
                         {leader.name, entry.index}, entry.index);
     const auto isLostAttempt = [&](const LogEntry& old) {
         return old.term < entry.term && *old.operation == *entry.operation &&
                leader.log.termAt(old.index).value_or(old.term) != old.term;
     };
-    const auto actions = context.eventsSince(0, kindSet<ActionTaken>());
-    const auto asked = std::find_if(actions.rbegin(), actions.rend(), [](const Event& event) {
-        return changesMembers(std::get<ActionTaken>(event.kind));
-    });
-    if (asked == actions.rend()) return caption;
+    const auto asked = latest(context.history, context.nowNs, kindSet<ActionTaken>(),
+                              [](const Event& event) { return changesMembers(std::get<ActionTaken>(event.kind)); });
+    if (!asked) return caption;
     for (const Event& event : context.eventsSince(asked->atNs, kindSet<LogAppended>()))
         if (std::ranges::any_of(std::get<LogAppended>(event.kind).entries, isLostAttempt))
             return withNote(
                 caption,
-                {RAFTARIUM_TEXT("Caption", "The old leader did not commit it, so Raftarium has sent the request again"),
-                 {}});
+                RAFTARIUM_TEXT("Caption", "The old leader did not commit it, so Raftarium has sent the request again"));
     return caption;
 }
 
@@ -171,15 +170,14 @@ MaybeCaption describeWaiting(const Context& context, const NodeState& leader, co
                        {name, replication.acknowledgments, needed, write});
     }
     if (const auto& nodes = replication.inMemory; !nodes.empty()) {
-        const Candidate received = caption(
+        const CaptionFact received = caption(
             nodes.size() == 1 ? RAFTARIUM_TEXT("Caption", "{0} has received {1}, but has not synced it to disk yet")
                               : RAFTARIUM_TEXT("Caption", "{0} have received {1}, but have not synced it to disk yet"),
             {nameList(state, nodes), receivedText(context, entry)});
         if (!context.stepping) return received;
-        return withNote(received, {RAFTARIUM_TEXT("Caption",
-                                                  "An acknowledgment waits for the fsync, because a power failure "
-                                                  "could otherwise erase a committed entry"),
-                                   {}});
+        return withNote(received, RAFTARIUM_TEXT("Caption",
+                                                 "An acknowledgment waits for the fsync, because a power failure "
+                                                 "could otherwise erase a committed entry"));
     }
     // What another node has done is no reason to say this again.
     const auto* const progress = std::get_if<ProgressChanged>(&context.event.kind);
@@ -227,9 +225,10 @@ MaybeCaption describeNewestWrite(const Context& context, std::uint64_t lastIndex
     for (const auto& [id, leader] : context.state.nodes)
         if (isRunning(&leader) && leader.role == Role::leader && leader.term == entry.term &&
             leader.term >= node->term && hasEntry(leader, entry) && leader.log.commitIndex < entry.index)
-            return ranked(isNotable(entry) ? Rank::routine : Rank::aftermath, describeWaiting(context, leader, entry));
+            return withKind(isNotable(entry) ? CaptionKind::routine : CaptionKind::aftermath,
+                            describeWaiting(context, leader, entry));
     const NodeState* const leader = context.state.node(leadershipOf(context.state).leader);
-    if (isRunning(leader) && leader->role == Role::leader && leader->term > entry.term && hasEntry(*leader, entry))
+    if (isLeader(leader) && leader->term > entry.term && hasEntry(*leader, entry))
         return describeOldWrite(context, *leader, entry);
     return std::nullopt;
 }
@@ -261,7 +260,8 @@ MaybeCaption describeCatchUp(const Context& context, const NodeState& node, cons
     const std::uint64_t last =
         std::min(appended.lastIndex, commitIndexAt(context.history, atNs - kLateNs, 0).value_or(0));
     const std::vector<const LogEntry*> writes = subjectsIn(context, node.log, first - 1, last);
-    if (writes.empty() || last > context.state.commitIndex) return std::nullopt;
+    if ((writes.empty() && !(context.stepping && first < last)) || last > context.state.commitIndex)
+        return std::nullopt;
     if (first == last)
         return context.caption(
             RAFTARIUM_TEXT("Caption", "{0} catches up: it receives {1} (entry {2}), which was committed without it"),
@@ -293,16 +293,15 @@ MaybeCaption describeCaughtUp(const Context& context, const NodeState& leader, c
 
 // Returns the follower whose response has committed the entry, if its first acknowledgment was lost.
 std::optional<NodeId> senderOfLostAcknowledgment(const Context& context, const LogEntry& entry) {
-    std::optional<NodeId> found;
-    context.history.visitBack(context.event.atNs, kindSet<MessageDropped>(), kMaxEventsVisited / 10,
-                              [&](const Event& event) {
-                                  const Message& lost = std::get<MessageDropped>(event.kind).message;
-                                  if (lost.kind == MessageKind::appendAck && lost.term == context.node()->term &&
-                                      lost.index >= entry.index && lost.from == context.event.cause.message().sender)
-                                      found = lost.from;
-                                  return !found;
-                              });
-    return found;
+    const NodeId sender = context.event.cause.message().sender;
+    const auto isLost = [&](const Event& event) {
+        const Message& lost = std::get<MessageDropped>(event.kind).message;
+        return lost.kind == MessageKind::appendAck && lost.term == context.node()->term && lost.index >= entry.index &&
+               lost.from == sender;
+    };
+    if (!latest(context.history, context.event.atNs, kindSet<MessageDropped>(), isLost, kMaxEventsVisited / 10))
+        return std::nullopt;
+    return sender;
 }
 
 // Entries that change no key are news only if somebody has delivered them by hand.
@@ -382,25 +381,24 @@ MaybeCaption describeCommitNotice(const Context& context, const NodeState& follo
             (id == follower.id || id != author))
             informed.push_back(id);
     if (informed.empty()) return std::nullopt;
-    const Candidate caption = context.caption(
+    const CaptionFact caption = context.caption(
         informed.size() == 1
             ? RAFTARIUM_TEXT("Caption", "{0} has learned from the leader that {1} (entry {2}) is committed")
             : RAFTARIUM_TEXT("Caption", "{0} have learned from the leader that {1} (entry {2}) is committed"),
         {nameList(state, informed), writeText(*write.operation), write.index}, write.index);
-    if (const auto failure = failureOf(state, write)) return withNote(caption, *failure);
+    if (const auto failure = failureOf(state, write)) return withNote(caption, failure->pattern, failure->values);
     if (!context.stepping || !changesKeys(write.operation->kind)) return caption;
     return withNote(
         caption,
-        {RAFTARIUM_TEXT("Caption",
-                        "Every node applies committed entries in log order, so all get the same keys and revisions"),
-         {}});
+        RAFTARIUM_TEXT("Caption",
+                       "Every node applies committed entries in log order, so all get the same keys and revisions"));
 }
 
 }  // namespace
 
 MaybeCaption describe(const Context& context, const LogAppended& appended) {
     if (context.node() == nullptr) return std::nullopt;
-    MaybeCaption caption = ranked(Rank::progress, describeCatchUp(context, *context.node(), appended));
+    MaybeCaption caption = withKind(CaptionKind::progress, describeCatchUp(context, *context.node(), appended));
     if (!caption) caption = describeNewestWrite(context, appended.lastIndex);
     return caption ? caption : describeDeliveredEntries(context, *context.node(), appended);
 }
@@ -418,12 +416,13 @@ MaybeCaption describe(const Context& context, const ProgressChanged& change) {
     if (now.match <= (before ? progressIn(*before).match : 0)) return std::nullopt;
     if (MaybeCaption waiting = describeNewestWrite(context, now.match)) return waiting;
     const NodeState* const leader = context.node();
-    if (!isRunning(leader) || leader->role != Role::leader || now.peer == leader->id) return std::nullopt;
-    if (MaybeCaption caughtUp = describeCaughtUp(context, *leader, now)) return ranked(Rank::progress, caughtUp);
+    if (leader == nullptr || !isLeader(leader) || now.peer == leader->id) return std::nullopt;
+    if (MaybeCaption caughtUp = describeCaughtUp(context, *leader, now))
+        return withKind(CaptionKind::progress, caughtUp);
     if (!context.stepping) return std::nullopt;
-    return ranked(Rank::detail,
-                  context.caption(RAFTARIUM_TEXT("Caption", "{0} learns that {1}'s log matches up to entry {2}"),
-                                  {leader->name, context.state.nameOf(now.peer), now.match}));
+    return context.caption(CaptionKind::detail,
+                           RAFTARIUM_TEXT("Caption", "{0} learns that {1}'s log matches up to entry {2}"),
+                           {leader->name, context.state.nameOf(now.peer), now.match});
 }
 
 MaybeCaption describe(const Context& context, const CommitAdvanced& commit) {
@@ -452,7 +451,7 @@ MaybeCaption describe(const Context& context, const CommitAdvanced& commit) {
     if (writes.empty()) return std::nullopt;
     // Only the leader of a term can commit that term's entries. Followers learn of the same commit later.
     if (node->role != Role::leader || node->term != last->term)
-        return ranked(Rank::aftermath, describeCommitNotice(context, *node, *writes.front()));
+        return withKind(CaptionKind::aftermath, describeCommitNotice(context, *node, *writes.front()));
     const auto named = std::ranges::find_if(writes, [&context](const LogEntry* entry) {
         return std::ranges::any_of(context.state.clients, [entry](const ClientStatus& client) {
             return client.findings.entryIndex == entry->index && client.findings.entryTerm == entry->term;
@@ -470,33 +469,32 @@ MaybeCaption describe(const Context& context, const CommitAdvanced& commit) {
     MaybeCaption caption =
         context.caption(pattern, {context.self(), writeText(*entry.operation), entry.index}, entry.index);
     if (const auto failure = failureOf(context.state, entry))
-        caption = withNote(caption, *failure);
+        caption = withNote(caption, failure->pattern, failure->values);
     else if (context.stepping && writes.size() == 1 && hasChangedNothing(context, *node, entry))
-        caption = withNote(
-            caption, {RAFTARIUM_TEXT("Caption", "It changes no key, so the revision stays at {0}"), {node->revision}});
+        caption = withNote(caption, RAFTARIUM_TEXT("Caption", "It changes no key, so the revision stays at {0}"),
+                           {node->revision});
     else if (context.stepping && entry.operation->transaction->compareCount > 0)
         caption = withNote(
             caption,
-            {RAFTARIUM_TEXT("Caption", "Its condition is checked only when it is applied, after all earlier entries"),
-             {}});
+            RAFTARIUM_TEXT("Caption", "Its condition is checked only when it is applied, after all earlier entries"));
     if (context.stepping && entry.operation->kind == OperationKind::put &&
         node->leases.contains(entry.operation->lease))
         caption = withNote(
-            caption, {RAFTARIUM_TEXT("Caption", "The key belongs to lease {0} alone, which the put does not renew"),
-                      {base::hexId(static_cast<std::uint64_t>(entry.operation->lease))}});
+            caption, RAFTARIUM_TEXT("Caption", "The key belongs to lease {0} alone, which the put does not renew"),
+            {base::hexId(static_cast<std::uint64_t>(entry.operation->lease))});
     for (const ClientStatus& client : context.state.clients)
         if (context.stepping && client.phase == ClientPhase::timedOut && client.findings.entryIndex == entry.index &&
             client.findings.entryTerm == entry.term)
-            caption = withNote(
-                caption, {RAFTARIUM_TEXT("Caption", "{0} has timed out, but a timeout does not cancel a proposal"),
-                          {client.name}});
+            caption = withNote(caption,
+                               RAFTARIUM_TEXT("Caption", "{0} has timed out, but a timeout does not cancel a proposal"),
+                               {client.name});
     if (const auto sender = senderOfLostAcknowledgment(context, entry))
         caption = withNote(
             caption,
-            {RAFTARIUM_TEXT("Caption",
-                            "{0}'s acknowledgment was lost, but its response to a later append covers the entry"),
-             {context.state.nameOf(*sender)}});
-    return ranked(isNotable(entry) ? Rank::commit : Rank::progress, caption);
+            RAFTARIUM_TEXT("Caption",
+                           "{0}'s acknowledgment was lost, but its response to a later append covers the entry"),
+            {context.state.nameOf(*sender)});
+    return withKind(isNotable(entry) ? CaptionKind::commit : CaptionKind::progress, caption);
 }
 
 MaybeCaption describe(const Context& context, const LogTruncated& truncated) {
@@ -504,7 +502,7 @@ MaybeCaption describe(const Context& context, const LogTruncated& truncated) {
     if (node == nullptr || node->log.termAt(truncated.fromIndex) == truncated.fromTerm) return std::nullopt;
     if (node->overwrittenNs != context.event.atNs || hasEntry(*node, node->overwritten)) return context.sentence();
     const LogEntry& entry = node->overwritten;
-    const Candidate caption =
+    const CaptionFact caption =
         truncated.fromIndex < entry.index
             ? context.caption(
                   RAFTARIUM_TEXT("Caption",
@@ -514,9 +512,8 @@ MaybeCaption describe(const Context& context, const LogTruncated& truncated) {
                   RAFTARIUM_TEXT("Caption", "{0} drops {1} (entry {2}), which conflicts with the leader's log"),
                   {context.self(), writeText(*entry.operation), entry.index}, entry.index);
     if (!context.stepping || node->lacksRule) return caption;
-    return withNote(
-        caption,
-        {RAFTARIUM_TEXT("Caption", "Uncommitted entries are never applied, so the store needs no rollback"), {}});
+    return withNote(caption,
+                    RAFTARIUM_TEXT("Caption", "Uncommitted entries are never applied, so the store needs no rollback"));
 }
 
 // Under load, every node does this again and again.

@@ -7,7 +7,6 @@
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
-#include "cluster/observe/etcd_differences.h"
 #include "cluster/observe/feed/sentences.h"
 
 #include <algorithm>
@@ -33,8 +32,7 @@ MaybeCaption describeRefusedChange(const Context& context, OperationKind change,
                       "The promotion was rejected, because the learner had less than 90% of the leader's log")
                 : RAFTARIUM_TEXT("Caption",
                                  "The membership change was rejected, because too few voters had been connected for 5 "
-                                 "s to form the new quorum"),
-            {});
+                                 "s to form the new quorum"));
     }
     if (is(tooManyLearners)) {
         const std::size_t learners = context.state.configuration.learners.size();
@@ -47,47 +45,41 @@ MaybeCaption describeRefusedChange(const Context& context, OperationKind change,
     }
     if (is(noLeader))
         return context.caption(
-            RAFTARIUM_TEXT("Caption", "The membership change was rejected, because there was no leader"), {});
+            RAFTARIUM_TEXT("Caption", "The membership change was rejected, because there was no leader"));
     if (is(proposalDropped))
         return context.caption(
-            RAFTARIUM_TEXT("Caption", "The membership change was dropped, because no leader could append it"), {});
+            RAFTARIUM_TEXT("Caption", "The membership change was dropped, because no leader could append it"));
     if (phaseAfterError(error) != ClientPhase::timedOut) return std::nullopt;
     return context.caption(RAFTARIUM_TEXT("Caption",
                                           "The membership change timed out. If it is in "
-                                          "a log, it may still take effect, and otherwise it must be sent again"),
-                           {});
+                                          "a log, it may still take effect, and otherwise it must be sent again"));
 }
 
 // A change may wait for the clock or for an earlier change, and until then only its request can be described.
 MaybeCaption describeMemberRequest(const Context& context, const ActionTaken& action) {
+    const RecordedAction request = decodeAction(action);
     if (action.outcome == ActionOutcome::failed)
         return describeRefusedChange(context,
-                                     addsLearner(action)               ? OperationKind::addLearner
-                                     : isAction(action, "addNode")     ? OperationKind::addMember
-                                     : isAction(action, "promoteNode") ? OperationKind::promoteMember
-                                                                       : OperationKind::removeMember,
+                                     request.addsLearner                       ? OperationKind::addLearner
+                                     : request.kind == ActionKind::addNode     ? OperationKind::addMember
+                                     : request.kind == ActionKind::promoteNode ? OperationKind::promoteMember
+                                                                               : OperationKind::removeMember,
                                      context.event.node, action.error);
-    if (isAction(action, "addNode"))
+    if (request.kind == ActionKind::addNode)
         return context.caption(
-            addsLearner(action)
+            request.addsLearner
                 ? RAFTARIUM_TEXT("Caption",
                                  "The cluster gets a request to add a learner, which gets the log but does not vote")
-                : RAFTARIUM_TEXT("Caption", "The cluster gets a request to add a node"),
-            {});
+                : RAFTARIUM_TEXT("Caption", "The cluster gets a request to add a node"));
     const Configuration& configuration = context.state.configuration;
     const bool isLearner = std::ranges::count(configuration.learners, context.event.node) > 0;
     if (!isLearner && std::ranges::count(configuration.voters, context.event.node) == 0) return std::nullopt;
-    if (isAction(action, "promoteNode") && isLearner)
+    if (request.kind == ActionKind::promoteNode && isLearner)
         return context.caption(RAFTARIUM_TEXT("Caption", "The cluster gets a request to promote {0} to a voter"),
                                {context.self()});
-    if (isAction(action, "removeNode")) {
-        const base::Text request{RAFTARIUM_TEXT("Caption", "The cluster gets a request to remove {0}"),
-                                 {context.self()}};
-        const bool transfers = canCommit(context.state, context.event.node) && context.node()->evidence.isAllReported();
-        return transfers ? context.caption(kTwoSentences, {request, base::Text{kLeaderRemoval.sentence, {}}})
-                         : context.caption(request);
-    }
-    if (isAction(action, "wipeNode"))
+    if (request.kind == ActionKind::removeNode)
+        return context.caption(RAFTARIUM_TEXT("Caption", "The cluster gets a request to remove {0}"), {context.self()});
+    if (request.kind == ActionKind::wipeNode)
         return context.caption(RAFTARIUM_TEXT("Caption",
                                               "Wiping {0} removes it and adds it again as a new member, because it "
                                               "would forget its votes and its log"),
@@ -124,11 +116,11 @@ MaybeCaption describe(const Context& context, const ConfigurationChanged& change
         if (const LogEntry* const entry = node->log.find(change.index);
             entry != nullptr && entry->term > 1 && isMemberChange(entry->operation->kind) &&
             entry->operation->kind != OperationKind::addLearner)
-            return ranked(Rank::progress,
-                          context.caption(RAFTARIUM_TEXT("Caption",
-                                                         "{0} applies the membership change, and only now uses the new "
-                                                         "members and their quorum, {1} of {2}"),
-                                          {node->name, now.voters.size() / 2 + 1, now.voters.size()}));
+            return context.caption(CaptionKind::progress,
+                                   RAFTARIUM_TEXT("Caption",
+                                                  "{0} applies the membership change, and only now uses the new "
+                                                  "members and their quorum, {1} of {2}"),
+                                   {node->name, now.voters.size() / 2 + 1, now.voters.size()});
     if (const auto unnamed = std::ranges::find_if_not(now.members, isNamed); unnamed != now.members.end()) {
         if (context.event.node != state.leader || std::ranges::count(now.voters, unnamed->id) == 0 ||
             !context.sentence(0))
@@ -142,13 +134,14 @@ MaybeCaption describe(const Context& context, const ConfigurationChanged& change
         now.voters, [&state](NodeId id) { return isRunning(state.node(id)) && state.node(id)->known; });
     const auto spare = up - (std::ssize(now.voters) / 2 + 1);
     if (!caption || !context.stepping || std::ssize(votersInReach(state, state.leader)) != up || spare < 0 ||
-        caption->caption.text.pattern == templateOf(Say::joinedLearning))
+        caption->sentences.front().pattern == templateOf(Say::joinedLearning))
         return caption;
     return withNote(
-        caption, {spare == 0 ? RAFTARIUM_TEXT("Caption", "With {0} of them running, any failure stops all commits")
-                             : RAFTARIUM_TEXT("Caption",
-                                              "With {0} of them running, {1} more can fail once all have applied this"),
-                  {up, spare}});
+        caption,
+        spare == 0
+            ? RAFTARIUM_TEXT("Caption", "With {0} of them running, any failure stops all commits")
+            : RAFTARIUM_TEXT("Caption", "With {0} of them running, {1} more can fail once all have applied this"),
+        {up, spare});
 }
 
 }  // namespace raftarium::observe::captions

@@ -26,15 +26,15 @@ static MaybeCaption describeEmptyAppend(const Context& context, const Message& a
                 (lost.kind == MessageKind::appendAck && lost.from == append.to));
     };
     if (std::ranges::none_of(context.eventsSince(0, kindSet<MessageDropped>()), isLoss)) return std::nullopt;
-    return ranked(Rank::detail,
-                  context.caption(RAFTARIUM_TEXT("Caption",
-                                                 "{1}'s heartbeat response arrives while entry {2} is unacknowledged, "
-                                                 "so {0} checks {1}'s log with an empty append"),
-                                  {context.self(), context.state.nameOf(append.to), append.index}));
+    return context.caption(CaptionKind::detail,
+                           RAFTARIUM_TEXT("Caption",
+                                          "{1}'s heartbeat response arrives while entry {2} is unacknowledged, "
+                                          "so {0} checks {1}'s log with an empty append"),
+                           {context.self(), context.state.nameOf(append.to), append.index});
 }
 
 static MaybeCaption describeTimeoutNow(const Context& context, const NodeState& leader, const std::string& target) {
-    const Candidate caption = context.caption(
+    const CaptionFact caption = context.caption(
         RAFTARIUM_TEXT(
             "Caption",
             "{1} has all {2} entries, so {0} sends it TimeoutNow to start an election, and writes wait meanwhile"),
@@ -45,10 +45,7 @@ static MaybeCaption describeTimeoutNow(const Context& context, const NodeState& 
                call.operation->member == leader.id;
     };
     if (std::ranges::none_of(context.state.calls, removesLeader)) return caption;
-    return withNote(
-        caption,
-        {RAFTARIUM_TEXT("Caption", "{0} hands over because it is being removed, while etcd's leader would simply stop"),
-         {context.self()}});
+    return withNote(caption, RAFTARIUM_TEXT("Caption", "{0} hands over because it is being removed"), {context.self()});
 }
 
 // The commit of a change can arrive together with the TimeoutNow, and is then applied a moment too late.
@@ -67,43 +64,34 @@ static MaybeCaption describeIgnoredTimeoutNow(const Context& context, const Node
 MaybeCaption describe(const Context& context, const MessageSent& sent) {
     const NodeState* const node = context.node();
     const Message& message = sent.message;
-    if (!isRunning(node) || node->role != Role::leader) return std::nullopt;
+    if (node == nullptr || !isLeader(node)) return std::nullopt;
     const std::string peer = context.state.nameOf(message.to);
     if (message.kind == MessageKind::timeoutNow && transfereeOf(*node) == message.to)
-        return ranked(Rank::change, describeTimeoutNow(context, *node, peer));
+        return withKind(CaptionKind::change, describeTimeoutNow(context, *node, peer));
     if (!context.stepping || message.kind != MessageKind::append) return std::nullopt;
     const std::uint64_t last = message.index + message.entryCount;
     const auto progress = std::ranges::find(node->progress, message.to, &Progress::peer);
     if (progress == node->progress.end() || progress->match >= last) return std::nullopt;
     if (message.entryCount == 0) return describeEmptyAppend(context, message, progress->match);
     const NodeState* const receiver = context.state.node(message.to);
-    if (receiver && receiver->process == ProcessState::stopped)
-        return ranked(Rank::detail,
-                      context.caption(RAFTARIUM_TEXT("Caption", "{0} sends {1} the entries up to {2}, but {1} is down"),
-                                      {context.self(), peer, last}));
-    if (receiver && receiver->log.firstIndex > last)
-        return ranked(
-            Rank::detail,
-            context.caption(
-                RAFTARIUM_TEXT(
-                    "Caption",
-                    "{0} sends {1} the entries up to {2}, because it has not heard that {1}'s snapshot covers them"),
-                {context.self(), peer, last}));
-    if (receiver && receiver->log.termAt(last) == message.lastEntryTerm)
-        return ranked(
-            Rank::detail,
-            context.caption(
-                RAFTARIUM_TEXT(
-                    "Caption",
-                    "{0} sends {1} the entries up to {2} again, because their acknowledgment has not arrived"),
-                {context.self(), peer, last}));
-    return ranked(
-        Rank::detail,
-        context.caption(
-            message.entryCount == 1
-                ? RAFTARIUM_TEXT("Caption", "{0} sends {1} entry {3}, which {1} has not acknowledged")
-                : RAFTARIUM_TEXT("Caption", "{0} sends {1} entries {2} to {3}, which {1} has not acknowledged"),
-            {context.self(), peer, message.index + 1, last}));
+    const auto detail = [&](base::TextTemplate pattern) {
+        return context.caption(CaptionKind::detail, pattern, {context.self(), peer, last});
+    };
+    if (receiver != nullptr && receiver->process == ProcessState::stopped)
+        return detail(RAFTARIUM_TEXT("Caption", "{0} sends {1} the entries up to {2}, but {1} is down"));
+    if (receiver != nullptr && receiver->log.firstIndex > last)
+        return detail(RAFTARIUM_TEXT(
+            "Caption",
+            "{0} sends {1} the entries up to {2}, because it has not heard that {1}'s snapshot covers them"));
+    if (receiver != nullptr && receiver->log.termAt(last) == message.lastEntryTerm)
+        return detail(RAFTARIUM_TEXT(
+            "Caption", "{0} sends {1} the entries up to {2} again, because their acknowledgment has not arrived"));
+    if (message.entryCount == 1)
+        return detail(RAFTARIUM_TEXT("Caption", "{0} sends {1} entry {2}, which {1} has not acknowledged"));
+    return context.caption(
+        CaptionKind::detail,
+        RAFTARIUM_TEXT("Caption", "{0} sends {1} entries {3} to {2}, which {1} has not acknowledged"),
+        {context.self(), peer, last, message.index + 1});
 }
 
 MaybeCaption describe(const Context& context, const MessageReceived& received) {
@@ -112,53 +100,52 @@ MaybeCaption describe(const Context& context, const MessageReceived& received) {
     const NodeState* const node = context.node();
     if (message.kind == snapshot && isRunning(node) && node->disk.syncDelayNs > 0 && node->term == message.term &&
         node->log.appliedIndex < message.index)
-        return ranked(Rank::commit,
-                      context.caption(RAFTARIUM_TEXT("Caption",
-                                                     "{0} has received {1}'s snapshot, but installs it only after its "
-                                                     "slow disk has saved it"),
-                                      {context.self(), context.state.nameOf(message.from)}));
+        return context.caption(CaptionKind::commit,
+                               RAFTARIUM_TEXT("Caption",
+                                              "{0} has received {1}'s snapshot, but installs it only after its "
+                                              "slow disk has saved it"),
+                               {context.self(), context.state.nameOf(message.from)});
     if (!context.stepping || !isRunning(node) || message.confirmsRead || message.kind == appendAck ||
         (message.kind == append && message.entryCount == 0))
         return std::nullopt;
     if (message.kind == timeoutNow && node->role == Role::follower && node->term == message.term)
         if (MaybeCaption ignored = describeIgnoredTimeoutNow(context, *node, message))
-            return ranked(Rank::change, ignored);
+            return withKind(CaptionKind::change, ignored);
     if (message.kind == readIndex && node->leader == 0)
-        return ranked(
-            Rank::detail,
-            context.caption(RAFTARIUM_TEXT("Caption", "{0} drops {1}'s read index request, because it knows no leader"),
-                            {context.self(), context.state.nameOf(message.from)}));
+        return context.caption(
+            CaptionKind::detail,
+            RAFTARIUM_TEXT("Caption", "{0} drops {1}'s read index request, because it knows no leader"),
+            {context.self(), context.state.nameOf(message.from)});
     const bool isLate = (message.kind == voteGranted || message.kind == voteRefused) &&
                         node->role != (message.preVote ? Role::preCandidate : Role::candidate);
-    return ranked(
-        Rank::detail,
-        context.caption(
-            isLate ? RAFTARIUM_TEXT("Caption", "{1} receives {0}'s {2}, but that round is over")
-            : message.kind == voteRefused
-                ? RAFTARIUM_TEXT("Caption",
-                                 "{1} receives {0}'s {2}, but keeps waiting, because a majority has not rejected it")
-                : RAFTARIUM_TEXT("Caption", "{1} receives {0}'s {2}"),
-            {context.state.nameOf(message.from), context.self(), nameOf(message)}));
+    return context.caption(
+        CaptionKind::detail,
+        isLate ? RAFTARIUM_TEXT("Caption", "{0} receives {1}'s {2}, but that round is over")
+        : message.kind == voteRefused
+            ? RAFTARIUM_TEXT("Caption",
+                             "{0} receives {1}'s {2}, but keeps waiting, because a majority has not rejected it")
+            : RAFTARIUM_TEXT("Caption", "{0} receives {1}'s {2}"),
+        {context.self(), context.state.nameOf(message.from), nameOf(message)});
 }
 
 MaybeCaption describe(const Context& context, const MessageDropped& dropped) {
     if (const Message& lost = dropped.message; lost.kind == MessageKind::snapshot && dropped.atReceiver)
-        return ranked(Rank::decision,
-                      context.caption(RAFTARIUM_TEXT("Caption",
-                                                     "{0}'s snapshot to {1} is lost. {0} finds out when {1} next "
-                                                     "rejects an append, and then sends another"),
-                                      {context.state.nameOf(lost.from), context.state.nameOf(lost.to)}));
+        return context.caption(CaptionKind::decision,
+                               RAFTARIUM_TEXT("Caption",
+                                              "{0}'s snapshot to {1} is lost. {0} finds out when {1} next "
+                                              "rejects an append, and then sends another"),
+                               {context.state.nameOf(lost.from), context.state.nameOf(lost.to)});
     const bool isEmpty = dropped.message.kind == MessageKind::append && dropped.message.entryCount == 0;
     if (dropped.reason != DropReason::byHand && (!context.stepping || isEmpty)) return std::nullopt;
     // Unlike a cut, a random loss cannot be seen coming.
-    return dropped.reason == DropReason::loss ? ranked(Rank::echo, context.sentence(0)) : context.sentence(0);
+    return dropped.reason == DropReason::loss ? withKind(CaptionKind::echo, context.sentence(0)) : context.sentence(0);
 }
 
 MaybeCaption describe(const Context& context, const SnapshotProgress& snapshot) {
     if (snapshot.phase == SnapshotPhase::installed)
-        return ranked(Rank::commit, context.sentence(kindSet<ProcessChanged>()));
+        return withKind(CaptionKind::commit, context.sentence(kindSet<ProcessChanged>()));
     const NodeState *const node = context.node(), *const peer = context.state.node(snapshot.peer);
-    if (!isRunning(node) || node->role != Role::leader || peer == nullptr) return std::nullopt;
+    if (node == nullptr || !isLeader(node) || peer == nullptr) return std::nullopt;
     if (snapshot.phase == SnapshotPhase::failed)
         return context.caption(RAFTARIUM_TEXT("Caption",
                                               "The snapshot transfer from {0} to {1} failed, as far as {0} can tell. "
@@ -166,7 +153,7 @@ MaybeCaption describe(const Context& context, const SnapshotProgress& snapshot) 
                                {context.self(), peer->name});
     const bool begins =
         snapshot.phase == SnapshotPhase::sending && snapshot.bytesTotal == 0 && peer->log.commitIndex < snapshot.index;
-    return begins ? ranked(Rank::commit, context.sentence(kindSet<ProcessChanged>())) : std::nullopt;
+    return begins ? withKind(CaptionKind::commit, context.sentence(kindSet<ProcessChanged>())) : std::nullopt;
 }
 
 }  // namespace raftarium::observe::captions

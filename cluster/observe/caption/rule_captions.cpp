@@ -6,7 +6,6 @@
 
 #include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/feed/message_names.h"
-#include "cluster/observe/paper_differences.h"
 #include "cluster/observe/rules/rule_book.h"
 
 #include <algorithm>
@@ -48,12 +47,11 @@ MaybeCaption describeOldTerm(const Context& context, const NodeState& node, cons
             RAFTARIUM_TEXT("Caption",
                            "{0} rejects {1}'s {2} from term {3}, and responds that it is already in term {4}"),
             values);
-    const Candidate caption = context.caption(
+    const CaptionFact caption = context.caption(
         RAFTARIUM_TEXT("Caption", "{0} does not act on {1}'s {2} from term {3}, because {0} is already in term {4}"),
         values);
-    if (isFromLeader || message.kind == voteRequest)
-        return withNote(caption, {isFromLeader ? paper::kNoReplyToOldLeader : paper::kNoReplyToOldTerm, {}});
-    return message.kind == preVoteRequest ? std::nullopt : ranked(Rank::aftermath, caption);
+    if (isFromLeader || message.kind == voteRequest) return caption;
+    return message.kind == preVoteRequest ? std::nullopt : withKind(CaptionKind::aftermath, caption);
 }
 
 MaybeCaption describeMatch(const Context& context, const NodeState& node, const RuleValues& v, bool passed) {
@@ -69,12 +67,12 @@ MaybeCaption describeMatch(const Context& context, const NodeState& node, const 
             const auto conflict = node.rules.find(Rule::conflictTruncated);
             const bool hasDropped = conflict != node.rules.end() && conflict->second.atNs >= context.event.atNs;
             if (last > v[3] || node.log.lastIndex != v[3] || !context.stepping || hasDropped) return std::nullopt;
-            return ranked(
-                Rank::aftermath,
-                context.caption(RAFTARIUM_TEXT("Caption",
-                                               "{0} already has the entries of {1}'s append, so its log still ends at "
-                                               "entry {2}. Only conflicting entries are ever deleted"),
-                                {context.self(), leader, v[3]}));
+            return context.caption(
+                CaptionKind::aftermath,
+                RAFTARIUM_TEXT("Caption",
+                               "{0} already has the entries of {1}'s append, so its log still ends at "
+                               "entry {2}. Only conflicting entries are ever deleted"),
+                {context.self(), leader, v[3]});
         }
         return context.caption(
             RAFTARIUM_TEXT("Caption", "{0} already has entry {2}, so the second copy of {1}'s append changes nothing"),
@@ -104,23 +102,46 @@ MaybeCaption describeOldAppend(const Context& context, const NodeState& node, co
     const std::vector<Message> arrivals = arrivalsOfCause(context);
     // A new or reconnected member gets its entries twice, and that it catches up matters more.
     if (node.log.commitIndex < v[1] || arrivals.empty() || arrivals.front().entryCount == 0) return std::nullopt;
-    return ranked(
-        Rank::aftermath,
-        context.caption(
-            RAFTARIUM_TEXT(
-                "Caption",
-                "{0} has already committed entry {2}, so it responds to {1}'s late append only with its commit index"),
-            {context.self(), context.state.nameOf(arrivals.front().from), v[0] + 1}));
+    return context.caption(
+        CaptionKind::aftermath,
+        RAFTARIUM_TEXT(
+            "Caption",
+            "{0} has already committed entry {2}, so it responds to {1}'s late append only with its commit index"),
+        {context.self(), context.state.nameOf(arrivals.front().from), v[0] + 1});
 }
 
 MaybeCaption describeBackingUp(const Context& context, const NodeState& leader, const RuleValues& v) {
     const auto progress = std::ranges::find(leader.progress, v[0], &Progress::peer);
     if (progress == leader.progress.end() || progress->match >= v[3] || progress->state == ProgressState::snapshot)
         return std::nullopt;
-    const Candidate caption = context.caption(
+    return context.caption(
         RAFTARIUM_TEXT("Caption", "{0} backs up to entry {2} and sends again, because {1} rejected its append"),
         {context.self(), context.state.nameOf(v[0]), v[3]}, v[3]);
-    return v[3] < v[1] ? withNote(caption, {paper::kRejectionHint, {}}) : caption;
+}
+
+MaybeCaption describeAbortedTransfer(const Context& context, const NodeState& leader, NodeId target) {
+    const auto caption = [&](CaptionKind kind, base::TextTemplate pattern) {
+        return context.caption(kind, pattern, {context.self(), context.state.nameOf(target)});
+    };
+    if (!context.state.isMember(target))
+        return caption(
+            CaptionKind::change,
+            RAFTARIUM_TEXT("Caption", "{0} cancels the leadership transfer, because {1} is no longer a member"));
+    // A transfer also ends when a message deposes the leader, and when another transfer begins.
+    const auto started = leader.rules.find(Rule::transferStarted);
+    if (const NodeId next = transfereeOf(leader);
+        next != 0 && next != target && started->second.atNs - context.event.atNs < kMomentNs)
+        return caption(CaptionKind::progress,
+                       RAFTARIUM_TEXT("Caption", "{0} drops the transfer to {1}, because a newer request replaces it"));
+    if (context.event.cause.known() || (started != leader.rules.end() && started->second.atNs > context.event.atNs))
+        return std::nullopt;
+    const NodeState* const successor = context.state.node(target);
+    return caption(
+        CaptionKind::decision,
+        successor != nullptr && successor->term > leader.term
+            ? RAFTARIUM_TEXT("Caption",
+                             "{0} gives up the leadership transfer, because it has not heard of {1}'s election")
+            : RAFTARIUM_TEXT("Caption", "{0} cancels the leadership transfer, because {1} did not take over in time"));
 }
 
 // These rules concern a leader, and their captions end with its leadership.
@@ -163,36 +184,8 @@ MaybeCaption describeLeadersRule(const Context& context, const NodeState& leader
                                                   "acknowledgment of entry {2}. Writes wait meanwhile"),
                                    {self, peer, v[2]}, v[2]);
         }
-        case Rule::transferAborted: {
-            if (!context.state.isMember(v[0]))
-                return ranked(
-                    Rank::change,
-                    context.caption(
-                        RAFTARIUM_TEXT("Caption",
-                                       "{0} cancels the leadership transfer, because {1} is no longer a member"),
-                        {self, peer}));
-
-            // A transfer also ends when a message deposes the leader, and when another transfer begins.
-            const auto started = leader.rules.find(Rule::transferStarted);
-            if (const NodeId next = transfereeOf(leader);
-                next != 0 && next != v[0] && started->second.atNs - context.event.atNs < kMomentNs)
-                return ranked(
-                    Rank::progress,
-                    context.caption(
-                        RAFTARIUM_TEXT("Caption", "{0} drops the transfer to {1}, because a newer request replaces it"),
-                        {self, peer}));
-            if (context.event.cause.known() ||
-                (started != leader.rules.end() && started->second.atNs > context.event.atNs))
-                return std::nullopt;
-            if (const NodeState* const target = context.state.node(v[0]); target && target->term > leader.term)
-                return context.caption(
-                    RAFTARIUM_TEXT("Caption",
-                                   "{0} gives up the leadership transfer, because it has not heard of {1}'s election"),
-                    {self, peer});
-            return context.caption(
-                RAFTARIUM_TEXT("Caption", "{0} cancels the leadership transfer, because {1} did not take over in time"),
-                {self, peer});
-        }
+        case Rule::transferAborted:
+            return describeAbortedTransfer(context, leader, v[0]);
         default:
             return std::nullopt;
     }

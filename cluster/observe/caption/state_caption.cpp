@@ -6,7 +6,6 @@
 #include "cluster/common/telemetry/hanging_disk.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
-#include "cluster/observe/etcd_differences.h"
 #include "cluster/observe/link_faults.h"
 #include "cluster/observe/lock_holders.h"
 
@@ -17,18 +16,12 @@ namespace state_caption {
 namespace {
 
 using base::Text;
+using captions::joined;
 using captions::nameList;
 using Nodes = std::vector<NodeId>;
 using Texts = std::vector<Text>;
 
 constexpr base::TextTemplate kCannotSend = RAFTARIUM_TEXT("StateCaption", "{0} cannot send to {1}");
-
-// `parts` must not be empty.
-Text joined(const Texts& parts, base::TextTemplate pair, base::TextTemplate lastPair) {
-    Text all = parts.front();
-    for (std::size_t i = 1; i < parts.size(); ++i) all = Text{i + 1 < parts.size() ? pair : lastPair, {all, parts[i]}};
-    return all;
-}
 
 // Returns the voters that pass the test, in the order of their names.
 template <typename Test>
@@ -43,50 +36,57 @@ Nodes votersIn(const ClusterState& state, ProcessState process) {
     return votersWhere(state, [process](const NodeState& node) { return node.process == process; });
 }
 
-void addFaultsWithinSide(const ClusterState& state, const Nodes& side, Texts& clauses) {
+enum class Blockage : std::uint8_t { bothWays, oneWay, held };
+struct BlockedLinks {
+    Blockage kind = Blockage::bothWays;
+    NodeId from = 0;
+    Nodes targets{};
+};
+
+void addFaultsWithinSide(const ClusterState& state, const Nodes& side, std::vector<BlockedLinks>& blocked) {
     for (auto from = side.begin(); from != side.end(); ++from) {
-        Nodes bothWays, oneWay, held;
+        BlockedLinks bothWays{Blockage::bothWays, *from}, oneWay{Blockage::oneWay, *from}, held{Blockage::held, *from};
         for (auto to = side.begin(); to != side.end(); ++to) {
             if (to == from || linkDelivers(state, *from, *to)) continue;
             if (faultsOf(state, *from, *to).hold)
-                held.push_back(*to);
+                held.targets.push_back(*to);
             else if (linkDelivers(state, *to, *from) || faultsOf(state, *to, *from).hold)
-                oneWay.push_back(*to);
+                oneWay.targets.push_back(*to);
             else if (from < to)
-                bothWays.push_back(*to);
+                bothWays.targets.push_back(*to);
         }
-        const auto add = [&](const Nodes& targets, base::TextTemplate pattern) {
-            if (!targets.empty()) clauses.push_back({pattern, {state.nameOf(*from), nameList(state, targets)}});
-        };
-        add(bothWays, RAFTARIUM_TEXT("StateCaption", "{0} cannot reach {1}"));
-        add(oneWay, kCannotSend);
-        add(held, RAFTARIUM_TEXT("StateCaption", "{0}’s messages to {1} are held"));
+        for (const BlockedLinks& links : {bothWays, oneWay, held})
+            if (!links.targets.empty()) blocked.push_back(links);
     }
 }
 
-Text summaryOf(const Texts& blockedLinks) {
-    const Text& first = blockedLinks.front();
-    const auto hasSameTarget = [&first](const Text& link) {
-        return link.pattern == kCannotSend && link.values.back() == first.values.back();
-    };
-    if (!std::ranges::all_of(blockedLinks, hasSameTarget))
-        return {RAFTARIUM_TEXT("StateCaption", "several links are blocked"), {}};
-    std::vector<base::TextValue> senders;
-    for (const Text& link : blockedLinks) senders.push_back(link.values.front());
-    return {kCannotSend, {captions::listOf(senders), first.values.back()}};
+Texts clausesOf(const ClusterState& state, const std::vector<BlockedLinks>& blocked) {
+    Texts clauses;
+    Nodes senders;
+    for (const BlockedLinks& links : blocked) {
+        clauses.push_back({links.kind == Blockage::bothWays ? RAFTARIUM_TEXT("StateCaption", "{0} cannot reach {1}")
+                           : links.kind == Blockage::oneWay
+                               ? kCannotSend
+                               : RAFTARIUM_TEXT("StateCaption", "{0}’s messages to {1} are held"),
+                           {state.nameOf(links.from), nameList(state, links.targets)}});
+        if (links.kind == Blockage::oneWay && links.targets == blocked.front().targets) senders.push_back(links.from);
+    }
+    if (blocked.size() <= 2) return clauses;
+    if (senders.size() < blocked.size()) return {Text{RAFTARIUM_TEXT("StateCaption", "several links are blocked"), {}}};
+    return {Text{kCannotSend, {nameList(state, senders), nameList(state, blocked.front().targets)}}};
 }
 
 Texts networkFaults(const ClusterState& state) {
     const Nodes running = votersIn(state, ProcessState::running);
     std::vector<base::TextValue> sides;
-    Texts clauses;
+    std::vector<BlockedLinks> blocked;
     for (const auto& group : groupsOf(state, running)) {
         Nodes side;
         for (const std::size_t place : group) side.push_back(running[place]);
         sides.push_back(nameList(state, side));
-        addFaultsWithinSide(state, side, clauses);
+        addFaultsWithinSide(state, side, blocked);
     }
-    if (clauses.size() > 2) clauses = {summaryOf(clauses)};
+    Texts clauses = clausesOf(state, blocked);
     if (sides.size() == 2)
         clauses.insert(clauses.begin(), {RAFTARIUM_TEXT("StateCaption", "{0} cannot reach {1}"), sides});
     if (sides.size() > 2)
@@ -156,8 +156,6 @@ void addVerdict(const ClusterState& state, Texts& sentences) {
         if (!node.left && node.process == ProcessState::running && node.role == Role::leader)
             (canCommit(state, id) ? leader : stranded) = id;
     sentences.push_back(leader != 0 ? withLeader(state, leader, faults(state)) : withoutLeader(state, faults(state)));
-    if (leader != 0 && leadsDespiteSlowDisk(state, leader, state.node(leader)->disk))
-        sentences.push_back({kSlowLeaderDisk.sentence, {}});
     if (stranded == 0) return;
     const auto hearsIt = [&](const NodeState& node) {
         return node.process == ProcessState::running && node.leader == stranded &&

@@ -16,7 +16,7 @@ namespace raftarium::observe::captions {
 namespace {
 namespace step_caption {
 
-constexpr std::size_t kMaxLength = 260;
+constexpr std::size_t kMaxJoinedSentences = 3;  // not counting those that name other nodes
 
 using Replacement = std::pair<std::string, std::string>;
 
@@ -32,9 +32,10 @@ bool findReplacements(const base::Text& a, const base::Text& b, std::set<Replace
 }
 
 // Returns the two names if `b` says of another node or client what `a` says.
-std::optional<Replacement> replacedName(const ClusterState& state, const base::Text& a, const base::Text& b) {
+std::optional<Replacement> replacedName(const ClusterState& state, const CaptionFact& a, const CaptionFact& b) {
     std::set<Replacement> found;
-    if (!findReplacements(a, b, found) || found.size() != 1) return std::nullopt;
+    const auto matches = [&found](const auto& one, const auto& other) { return findReplacements(one, other, found); };
+    if (!std::ranges::equal(a.sentences, b.sentences, matches) || found.size() != 1) return std::nullopt;
     const std::string& name = found.begin()->second;
     const bool isName =
         std::ranges::count(state.clients, name, &ClientStatus::name) > 0 ||
@@ -42,46 +43,48 @@ std::optional<Replacement> replacedName(const ClusterState& state, const base::T
     return isName ? std::optional(*found.begin()) : std::nullopt;
 }
 
-base::Text withOtherNames(const ClusterState& state, const base::Text& text, const std::vector<Candidate>& moment) {
+CaptionFact withOtherNames(const ClusterState& state, CaptionFact fact, const std::vector<CaptionFact>& moment) {
     std::string replaced;
     std::set<std::string> names;
-    for (const Candidate& other : moment)
-        if (const auto change = replacedName(state, text, other.caption.text);
+    for (const CaptionFact& other : moment)
+        if (const auto change = replacedName(state, fact, other);
             change && (replaced.empty() || replaced == change->first)) {
             replaced = change->first;
             names.insert(change->second);
         }
-    if (names.empty() || text.english().ends_with('.')) return text;
-    const base::Text same{text.english().starts_with(replaced)
-                              ? RAFTARIUM_TEXT("Caption", "The same goes for {0}")
-                              : RAFTARIUM_TEXT("Caption", "The same goes for {0} in place of {1}"),
-                          {listOf({names.begin(), names.end()}), replaced}};
-    // A note about the paper stays at the end.
-    if (text.pattern == kTwoSentences)
-        return {kTwoSentences, {base::Text{kTwoSentences, {text.values[0], same}}, text.values[1]}};
-    return {kTwoSentences, {text, same}};
+    if (names.empty()) return fact;
+    const std::vector<base::TextValue>& values = fact.sentences.front().values;
+    const bool isSubject = !values.empty() && values.front().plain == replaced &&
+                           (fact.event.node == 0 || state.nameOf(fact.event.node) == replaced);
+    fact.sentences.insert(fact.sentences.begin() + 1,
+                          base::Text{isSubject ? RAFTARIUM_TEXT("Caption", "The same goes for {0}")
+                                               : RAFTARIUM_TEXT("Caption", "The same goes for {0} in place of {1}"),
+                                     {listOf({names.begin(), names.end()}), replaced}});
+    return fact;
 }
 
-std::vector<Candidate> captionsSince(const Frame& frame, TimeNs fromNs, const std::vector<Wait>& waits,
-                                     SentenceCache& sentences) {
+std::vector<CaptionFact> captionsSince(const Frame& frame, TimeNs fromNs, const std::vector<Wait>& waits,
+                                       SentenceCache& sentences) {
     // A client's own report says what these would.
     const KindSet kinds = (kRareKinds | kTrafficKinds) & ~kindSet<KeyRead, WatcherMoved, StreamEnded, LogCompacted>();
-    std::vector<Candidate> captions;
+    std::vector<CaptionFact> captions;
     for (const Event& event : frame.eventsSince(fromNs, kinds))
         if (MaybeCaption one = isRoutineMessage(event)
                                    ? std::nullopt
                                    : describeEvent({frame, event, false, true, &sentences}, waits)) {
             // A duplicate must be named beside its effects, or it would seem to have been counted.
-            if (std::holds_alternative<ActionTaken>(event.kind) && one->rank == Rank::echo) one->rank = Rank::progress;
+            if (std::holds_alternative<ActionTaken>(event.kind) && one->kind == CaptionKind::echo)
+                one->kind = CaptionKind::progress;
             // The vote of a node that steps down for a candidate matters as much as its new role.
             if (const auto* const vote = std::get_if<VoteCast>(&event.kind);
                 vote != nullptr && !vote->preVote && vote->result == VoteResult::granted)
-                one->rank = Rank::progress;
-            captions.push_back(std::move(*one));
+                one->kind = CaptionKind::progress;
+            if (one->kind == CaptionKind::other) one->kind = CaptionKind::decision;
+            if (one->kind != CaptionKind::state) captions.push_back(std::move(*one));
         }
     // Reads that share a ReadIndex round move on with the same event.
     for (const Wait& wait : waits)
-        if (wait.sinceNs >= fromNs) captions.push_back({{wait.sentence, wait.sinceNs}, Rank::detail});
+        if (wait.sinceNs >= fromNs) captions.push_back({CaptionKind::detail, {wait.sentence}, wait.sinceNs});
     return captions;
 }
 
@@ -93,44 +96,41 @@ MaybeCaption failedChangeSince(const Frame& frame, TimeNs fromNs) {
     return std::nullopt;
 }
 
-std::optional<base::Text> joinInOrder(const FrameCaption& a, const FrameCaption& b) {
-    const auto& [first, second] = a.atNs < b.atNs ? std::tie(a.text, b.text) : std::tie(b.text, a.text);
-    base::Text both{kTwoSentences, {first, second}};
-    if (first.english().ends_with('.') || second.english().ends_with('.') || both.english().size() > kMaxLength)
-        return std::nullopt;
-    return both;
+bool canJoin(const CaptionFact& fact, const CaptionFact& other) {
+    return fact.kind != CaptionKind::state && fact.sentences.size() + other.sentences.size() <= kMaxJoinedSentences;
+}
+
+CaptionFact joinInOrder(CaptionFact fact, const CaptionFact& other) {
+    fact.sentences.insert(other.atNs < fact.atNs ? fact.sentences.begin() : fact.sentences.end(),
+                          other.sentences.begin(), other.sentences.end());
+    if (fact.entryIndex == 0) fact.entryIndex = other.entryIndex;
+    return fact;
 }
 
 }  // namespace step_caption
 }  // namespace
 
-FrameCaption describeStep(const Frame& frame, TimeNs fromNs, const FrameCaption& caption,
-                          const std::vector<Wait>& waits, SentenceCache& sentences) {
+CaptionFact describeStep(const Frame& frame, TimeNs fromNs, const CaptionFact& fact, const std::vector<Wait>& waits,
+                         SentenceCache& sentences) {
     using namespace step_caption;
     // A transfer begins with a mark. What came before it, or before another program's request, has been read.
     for (const Event& event : frame.eventsSince(fromNs, kindSet<ClockChanged, ClientRequest>()))
-        if ((isStopMark(event) || isOtherProgramsInput(frame.state, event)) && event.atNs < caption.atNs)
+        if ((isStopMark(event) || isOtherProgramsInput(frame.state, event)) && event.atNs < fact.atNs)
             fromNs = event.atNs;
-    const std::vector<Candidate> moment =
-        captionsSince(frame, std::max(fromNs, caption.atNs - kMomentNs), waits, sentences);
-    const FrameCaption own{withOtherNames(frame.state, caption.text, moment), caption.atNs, caption.entryIndex};
-    if (const MaybeCaption failure = failedChangeSince(frame, fromNs); failure && failure->caption.text != caption.text)
-        return {joinInOrder(failure->caption, own).value_or(failure->caption.text), own.atNs, own.entryIndex};
-
-    FrameCaption best = own;
-    Rank bestRank = Rank::echo;
-    for (const Candidate& other : moment) {
-        const base::Text& text = other.caption.text;
-        const Rank rank = other.rank == Rank::other ? Rank::decision : other.rank.value_or(Rank::detail);
-        if (rank <= bestRank || other.caption.atNs == caption.atNs || text == caption.text ||
-            replacedName(frame.state, caption.text, text))
-            continue;
-        if (auto both = joinInOrder({withOtherNames(frame.state, text, moment), other.caption.atNs}, own)) {
-            best = {std::move(*both), own.atNs, own.entryIndex != 0 ? own.entryIndex : other.caption.entryIndex};
-            bestRank = rank;
-        }
+    const std::vector<CaptionFact> moment =
+        captionsSince(frame, std::max(fromNs, fact.atNs - kMomentNs), waits, sentences);
+    CaptionFact own = withOtherNames(frame.state, fact, moment);
+    if (const MaybeCaption failure = failedChangeSince(frame, fromNs);
+        failure && failure->sentences != fact.sentences) {
+        if (!canJoin(fact, *failure)) own.sentences.clear();
+        return joinInOrder(own, *failure);
     }
-    return best;
+    const CaptionFact* best = nullptr;
+    for (const CaptionFact& other : moment)
+        if (other.kind > (best != nullptr ? best->kind : CaptionKind::echo) && other.atNs != fact.atNs &&
+            other.sentences != fact.sentences && !replacedName(frame.state, fact, other) && canJoin(fact, other))
+            best = &other;
+    return best != nullptr ? joinInOrder(own, withOtherNames(frame.state, *best, moment)) : own;
 }
 
 }  // namespace raftarium::observe::captions

@@ -6,8 +6,6 @@
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/open_call.h"
-#include "cluster/observe/store_comparison.h"
-#include "cluster/observe/store_findings.h"
 
 namespace raftarium::observe::captions {
 
@@ -15,9 +13,9 @@ bool isInput(const Event& event) {
     if (const auto* const client = std::get_if<Shared<ClientStatus>>(&event.kind))
         return (*client)->changedNs == (*client)->sentNs;
     const auto* const action = std::get_if<ActionTaken>(&event.kind);
-    if (action == nullptr || withdrawsAction(*action) || isAction(*action, kCompareStoresAction)) return false;
+    if (action == nullptr || withdrawsAction(*action) || isAction(*action, ActionKind::compareStores)) return false;
     // These wait for the cluster, and are recorded when they have ended.
-    return !isAction(*action, "transferLeadership") && !isAction(*action, "compact");
+    return !isAction(*action, ActionKind::transferLeadership) && !isAction(*action, ActionKind::compact);
 }
 
 bool isOtherProgramsInput(const ClusterState& state, const Event& event) {
@@ -28,17 +26,18 @@ bool isOtherProgramsInput(const ClusterState& state, const Event& event) {
 }
 
 bool isPausedAt(const History& history, TimeNs timeNs) {
-    bool paused = false;
-    history.visitBack(timeNs, kindSet<ClockChanged>(), kMaxEventsVisited, [&paused](const Event& event) {
-        paused = std::get<ClockChanged>(event.kind).rate == 0;
-        return false;
-    });
-    return paused;
+    const auto last = latest(history, timeNs, kindSet<ClockChanged>());
+    return last && std::get<ClockChanged>(last->kind).rate == 0;
 }
 
 bool isStopMark(const Event& event) {
     const auto* const change = std::get_if<ClockChanged>(&event.kind);
     return change != nullptr && change->requested && change->rate == 0;
+}
+
+bool isManualTimeout(const Event& event) {
+    const auto* const action = std::get_if<ActionTaken>(&event.kind);
+    return action != nullptr && action->outcome == ActionOutcome::done && isAction(*action, ActionKind::timeOut);
 }
 
 std::optional<TimeNs> manualTimeoutBefore(const History& history, const Event& event) {
@@ -47,27 +46,23 @@ std::optional<TimeNs> manualTimeoutBefore(const History& history, const Event& e
     if (change == nullptr || (change->cause != RoleCause::electionTimeout && change->cause != RoleCause::quorumLost))
         return found;
     // The action ends with a report of the clock.
-    history.visitBack(
-        event.atNs - 1, kindSet<RoleChanged, ActionTaken, ClockChanged>(), kMaxEventsVisited,
-        [&](const Event& earlier) {
-            if (std::holds_alternative<ClockChanged>(earlier.kind)) return event.atNs - earlier.atNs < kBurstNs;
-            if (earlier.node != event.node) return true;
-            const auto* const action = std::get_if<ActionTaken>(&earlier.kind);
-            if (action != nullptr && isAction(*action, "timeOut") && action->outcome == ActionOutcome::done)
-                found = earlier.atNs;
-            return action == nullptr && std::get<RoleChanged>(earlier.kind).role == Role::follower;
-        });
+    history.visitBack(event.atNs - 1, kindSet<RoleChanged, ActionTaken, ClockChanged>(), kMaxEventsVisited,
+                      [&](const Event& earlier) {
+                          if (std::holds_alternative<ClockChanged>(earlier.kind))
+                              return event.atNs - earlier.atNs < kBurstNs;
+                          if (earlier.node != event.node) return true;
+                          if (isManualTimeout(earlier)) found = earlier.atNs;
+                          const auto* const role = std::get_if<RoleChanged>(&earlier.kind);
+                          return role != nullptr && role->role == Role::follower;
+                      });
     return found;
 }
 
 bool hasJustStarted(const History& history, const Event& event, TimeNs withinNs) {
-    bool found = false;
-    history.visitBack(event.atNs, kindSet<ProcessChanged>(), kMaxEventsVisited, [&](const Event& earlier) {
-        if (event.atNs - earlier.atNs >= withinNs) return false;
-        found = earlier.node == event.node && std::get<ProcessChanged>(earlier.kind).state == ProcessState::starting;
-        return !found;
+    const auto start = latest(history, event.atNs, kindSet<ProcessChanged>(), [&event](const Event& one) {
+        return one.node == event.node && std::get<ProcessChanged>(one.kind).state == ProcessState::starting;
     });
-    return found;
+    return start && event.atNs - start->atNs < withinNs;
 }
 
 std::optional<StepInProgress> stepAt(const History& history, TimeNs nowNs) {
@@ -81,7 +76,7 @@ std::optional<StepInProgress> stepAt(const History& history, TimeNs nowNs) {
                           if (change == nullptr) {
                               if (deliveryNs || !isInput(event)) return true;
                               const auto* const action = std::get_if<ActionTaken>(&event.kind);
-                              if (action != nullptr && isAction(*action, "resolveHeld") && isOfThisFrame)
+                              if (action != nullptr && isAction(*action, ActionKind::resolveHeld) && isOfThisFrame)
                                   deliveryNs = event.atNs;
                               return deliveryNs.has_value();
                           }

@@ -15,6 +15,7 @@ inline constexpr TimeNs kSameTimeNs = 50'000;
 
 bool isInput(const Event& event);     // an action or a request, at the time when it was made
 bool isStopMark(const Event& event);  // the user paused the cluster here, or began a Step
+bool isManualTimeout(const Event& event);
 bool isOtherProgramsInput(const ClusterState& state, const Event& event);  // the arrival of its request
 bool isPausedAt(const History& history, TimeNs timeNs);
 

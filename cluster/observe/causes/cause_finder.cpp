@@ -65,11 +65,11 @@ struct CauseFinder::Visitor {
     }
     void need(bool found) { complete = complete && found; }
     bool addLatest(NodeId from, MessageKind kind) { return addFrom(self.latest, std::pair(from, kind)); }
-    // Adds the latest recent action that has one of these names. During a pause, all actions are recent.
-    void addAction(std::initializer_list<std::string_view> names, bool onAnyNode = false) {
+    // Adds the latest recent action that is of one of these kinds. During a pause, all actions are recent.
+    void addAction(std::initializer_list<ActionKind> kinds, bool onAnyNode = false) {
         for (auto it = all.m_actions.rbegin(); it != all.m_actions.rend() && event.atNs - it->atNs < kActionNs; ++it)
             if ((onAnyNode || it->node == event.node || it->node == 0) &&
-                std::ranges::any_of(names, [&it](std::string_view name) { return isAction(it->action, name); }))
+                std::ranges::count(kinds, actionKindOf(it->action)) > 0)
                 return void(add(it->place));
     }
 
@@ -146,7 +146,7 @@ struct CauseFinder::Visitor {
         if (!addFrom(all.m_delayed, m.key)) addFrom(all.m_sent, m.key);
         if (dropped.reason == DropReason::linkCut || dropped.reason == DropReason::loss) add(self.faults);
         if (dropped.reason == DropReason::stepRefused) addFrom(all.m_arrived, m.key);
-        if (dropped.reason == DropReason::byHand) addAction({"resolveHeld"}, true);
+        if (dropped.reason == DropReason::byHand) addAction({ActionKind::resolveHeld}, true);
         if (dropped.reason == DropReason::unreachable)
             if (const auto to = all.m_nodes.find(m.to); to != all.m_nodes.end()) add(to->second.process);
     }
@@ -178,7 +178,7 @@ struct CauseFinder::Visitor {
             add(covering(leader->second.appended, cut.fromIndex));
         forgetFrom(self.synced, cut.fromIndex);
     }
-    void operator()(const LogCompacted&) { addAction({"trimLog"}); }
+    void operator()(const LogCompacted&) { addAction({ActionKind::trimLog}); }
     void operator()(const WalSynced& sync) {
         if (sync.entries > 0) need(add(covering(self.appended, sync.index)));
         reach(self.synced, Reached{sync.index, place});
@@ -225,7 +225,7 @@ struct CauseFinder::Visitor {
                 if (change.cause == RoleCause::preVoteWon)
                     elected();
                 else if (change.cause == RoleCause::campaignAsked)
-                    addAction({"campaign"});
+                    addAction({ActionKind::campaign});
                 else if (causes.empty())
                     silence();
                 self.grants.clear();
@@ -298,7 +298,7 @@ struct CauseFinder::Visitor {
 
     // --- the world
     void operator()(const ActionTaken& action) {
-        if (action.outcome != ActionOutcome::done || isAction(action, kCompareStoresAction)) return;
+        if (action.outcome != ActionOutcome::done || isAction(action, ActionKind::compareStores)) return;
         if (all.m_actions.size() == kMaxActions) all.m_actions.pop_front();
         all.m_actions.push_back({event.atNs, place, event.node, action});
     }
@@ -306,16 +306,19 @@ struct CauseFinder::Visitor {
         const bool hasExitedByItself =
             process.state == ProcessState::stopped && process.signal == 0 && !process.text.empty();
         if (!hasExitedByItself)
-            addAction({"startAll", "stopAll", "startNode", "stopNode", "killNode", "powerOff", "pauseNode",
-                       "resumeNode", "restartNode", "wipeNode", "addNode", "removeNode", "updateNode", "restoreCluster",
-                       "forceNewCluster", "damageStore", "checkpoint"});
+            addAction({ActionKind::startAll, ActionKind::stopAll, ActionKind::startNode, ActionKind::stopNode,
+                       ActionKind::killNode, ActionKind::powerOff, ActionKind::pauseNode, ActionKind::resumeNode,
+                       ActionKind::restartNode, ActionKind::wipeNode, ActionKind::addNode, ActionKind::removeNode,
+                       ActionKind::updateNode, ActionKind::restoreCluster, ActionKind::forceNewCluster,
+                       ActionKind::damageStore, ActionKind::checkpoint});
         if (process.state == ProcessState::stopped) self = {};
         self.process = place;
     }
     void operator()(const StreamEnded&) { add(self.process); }
     void operator()(const FaultsChanged& change) {
-        addAction({"partition", "cutLink", "healLink", "healAll", "delayLink", "dropOnLink", "repeatOnLink", "holdLink",
-                   "setPace"},
+        addAction({ActionKind::partition, ActionKind::cutLink, ActionKind::healLink, ActionKind::healAll,
+                   ActionKind::delayLink, ActionKind::dropOnLink, ActionKind::repeatOnLink, ActionKind::holdLink,
+                   ActionKind::setPace},
                   true);
         self.faults = areHarmed(change.links) ? MaybePlace(place) : std::nullopt;
         self.delaysDiffer = std::ranges::any_of(
@@ -327,15 +330,15 @@ struct CauseFinder::Visitor {
             return link.cut || link.hold || link.dropShare > 0 || link.delayNs != links.front().delayNs;
         });
     }
-    void operator()(const PaceChanged&) { addAction({"setPace", "setProtocol"}); }
+    void operator()(const PaceChanged&) { addAction({ActionKind::setPace, ActionKind::setProtocol}); }
     void operator()(const Shared<FullState>& full) {
         self.leader = full->role == Role::leader ? event.node : full->leader;
         if (all.m_voters.empty()) all.m_voters = full->configuration.voters;
     }
     void operator()(const RuleFired& rule) {
         if (rule.rule != Rule::transferStarted) return;
-        addAction({"stopNode", "restartNode", "removeNode", "wipeNode"});
-        addAction({"transferLeadership"}, true);
+        addAction({ActionKind::stopNode, ActionKind::restartNode, ActionKind::removeNode, ActionKind::wipeNode});
+        addAction({ActionKind::transferLeadership}, true);
         self.transfer = place;
     }
     template <typename Other>

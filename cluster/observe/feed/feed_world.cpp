@@ -343,20 +343,20 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const ClientRe
 MaybeLine sayPart(const Event& event, const ClusterState& before, const ActionTaken& action) {
     if (action.outcome == ActionOutcome::failed)
         return feedLine(event, Say::actionFailed, {action.line, orNone(action.error)}, 2);
-    if (action.json == kReopenedJson) return feedLine(event, Say::reopened, {}, 1);
+    if (isAction(action, ActionKind::reopened)) return feedLine(event, Say::reopened, {}, 1);
     if (const auto comparison = storeComparisonIn(action)) {
         const std::uint8_t severity = comparison->differs() ? 2 : 1;
         return FeedLine{event.atNs, event.node, comparisonDetails(*comparison, before), severity, refOf(event)};
     }
     if (hashGapIn(action)) return std::nullopt;  // the safety checks show it
     // With PreVote, nothing else would be said until the other nodes respond.
-    if (isAction(action, "timeOut")) {
+    if (isAction(action, ActionKind::timeOut)) {
         const NodeState* node = before.node(event.node);
         const bool leads = node != nullptr && node->role == Role::leader;
         return feedLine(event, leads ? Say::leaderChecksQuorum : Say::timerExpired, {before.nameOf(event.node)}, 1);
     }
     const NodeState* const target = before.node(event.node);
-    const bool hasEnded = isAction(action, "transferLeadership") && target != nullptr &&
+    const bool hasEnded = isAction(action, ActionKind::transferLeadership) && target != nullptr &&
                           (target->role == Role::leader || target->role == Role::candidate);
     return feedLine(event, hasEnded ? Say::actionEnded : Say::actionTaken, {action.line}, 1);
 }

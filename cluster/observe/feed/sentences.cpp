@@ -139,8 +139,8 @@ constexpr std::array kSentences = {
     Sentence{Say::forcedNew,
              RAFTARIUM_TEXT("Feed",
                             "{0} restarts as the only member, without asking a quorum, so committed writes that it "
-                            "lacks are lost. {1}"),
-             2},
+                            "lacks are lost"),
+             1},
     Sentence{Say::paused, RAFTARIUM_TEXT("Feed", "{0} is frozen, so it neither sends nor receives anything"), 1},
     Sentence{Say::resumed, RAFTARIUM_TEXT("Feed", "{0} resumes after being frozen"), 1},
     Sentence{Say::reports, RAFTARIUM_TEXT("Feed", "{0} is in term {1}, and its log ends at entry {2}"), 3, Tone::quiet},

@@ -3,6 +3,7 @@
 
 #include "cluster/observe/rules/message_decision.h"
 
+#include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/paper_differences.h"
 #include "cluster/observe/rules/rule_prediction.h"
 #include "cluster/observe/waits/waits.h"
@@ -238,7 +239,8 @@ Verdict Checklist::onVote() {
     if (!count) return Verdict::unknown;
     add(count.outcome(), {RAFTARIUM_TEXT("Checks", "Does {0} have a majority now?"), {m_self}},
         {RAFTARIUM_TEXT("Checks", "{0} for, {1} against, {2} needed"), {count[1], count[2], count[3]}});
-    return Verdict::accepted;
+    const bool hasLost = !m_message.preVote && count.outcome() == RuleOutcome::refused;
+    return hasLost ? unlikePaper(paper::kLostElection, Verdict::accepted) : Verdict::accepted;
 }
 
 Verdict Checklist::onAppend() {
@@ -261,6 +263,10 @@ Verdict Checklist::onAppend() {
         add(RuleOutcome::waits, {RAFTARIUM_TEXT("Checks", "Do {0}'s later entries match?"), {m_self}},
             {RAFTARIUM_TEXT("Checks", "overwritten from {0} on"), {conflict[0]}});
     addCommitNotice();
+    const NodeState* const sender = m_state.node(m_message.from);
+    if (sender != nullptr &&
+        captions::findEntry(sender->log, match[0], match[0] + m_message.entryCount, captions::isMemberEntry) != nullptr)
+        return unlikePaper(paper::kMemberChange, Verdict::accepted);
     return Verdict::accepted;
 }
 
@@ -304,7 +310,8 @@ Verdict Checklist::onFollowersResponse() {
                {m_message.term}});
         return stepsDown ? Verdict::stepsDown : Verdict::ignored;
     }
-    if (m_message.kind == MessageKind::heartbeatAck) return Verdict::accepted;
+    if (m_message.kind == MessageKind::heartbeatAck)
+        return m_receiver.pace.checkQuorum ? unlikePaper(paper::kCheckQuorum, Verdict::accepted) : Verdict::accepted;
     if (m_message.kind == MessageKind::appendAck) return onAcknowledgment();
     const bool isNews = static_cast<bool>(valuesOf(Rule::refusalMovesNext));
     if (!isNews && !valuesOf(Rule::staleAnswerIgnored)) return Verdict::unknown;

@@ -34,8 +34,8 @@ bool hasWaitedOutLeader(const History& history, const ClusterState& state, const
     bool found = false;
     history.visitBack(nowNs, kindSet<ActionTaken>(), kMaxEventsVisited, [&](const Event& event) {
         const auto& action = std::get<ActionTaken>(event.kind);
-        found = event.atNs >= heardNs && isAction(action, "timeOut") && action.outcome == ActionOutcome::done;
-        return isAction(action, "resolveHeld");
+        found = event.atNs >= heardNs && isAction(action, ActionKind::timeOut) && action.outcome == ActionOutcome::done;
+        return isAction(action, ActionKind::resolveHeld);
     });
     return found;
 }

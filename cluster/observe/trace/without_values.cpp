@@ -5,6 +5,7 @@
 
 #include "cluster/common/base/byte_text.h"
 #include "cluster/common/telemetry/operation_codec.h"
+#include "cluster/observe/action_names.h"
 #include "proto/raftarium/telemetry.pb.h"
 
 #include <string_view>
@@ -117,8 +118,7 @@ public:
         }
         const auto* action = std::get_if<ActionTaken>(&event.kind);
         // Of a large value only the beginning of the line is there, and no JSON.
-        if (!action || (!action->json.empty() && action->json.find("\"value\":") == std::string::npos))
-            return m_writer->add(event);
+        if (!action || (!action->json.empty() && !decodeAction(*action).hasValue)) return m_writer->add(event);
         Event stripped = event;
         auto& put = std::get<ActionTaken>(stripped.kind);
         put.line = "put " + std::string(telemetry::kRedactedText);

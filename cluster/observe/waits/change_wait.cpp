@@ -34,19 +34,15 @@ bool mayBeRequested(const ClusterState& state, std::uint64_t index) {
 }
 
 base::Text requestText(const ClusterState& state, const Event& request) {
-    const ActionTaken& action = actionOf(request);
-    if (isAction(action, "addNode"))
-        return {captions::addsLearner(action) ? RAFTARIUM_TEXT("Caption", "add a learner")
-                                              : RAFTARIUM_TEXT("Caption", "add a voter"),
-                {}};
-    return {isAction(action, "promoteNode")  ? RAFTARIUM_TEXT("Caption", "promote {0}")
-            : isAction(action, "removeNode") ? RAFTARIUM_TEXT("Caption", "remove {0}")
-                                             : RAFTARIUM_TEXT("Caption", "wipe {0}"),
+    const RecordedAction action = decodeAction(actionOf(request));
+    if (action.kind == ActionKind::addNode)
+        return {
+            action.addsLearner ? RAFTARIUM_TEXT("Caption", "add a learner") : RAFTARIUM_TEXT("Caption", "add a voter"),
+            {}};
+    return {action.kind == ActionKind::promoteNode  ? RAFTARIUM_TEXT("Caption", "promote {0}")
+            : action.kind == ActionKind::removeNode ? RAFTARIUM_TEXT("Caption", "remove {0}")
+                                                    : RAFTARIUM_TEXT("Caption", "wipe {0}"),
             {state.nameOf(request.node)}};
-}
-
-bool endsWithExitOf(const EndedChange& change, const std::string& node) {
-    return change.error.empty() && change.request == base::Text{RAFTARIUM_TEXT("Caption", "remove {0}"), {node}};
 }
 
 const NodeState* exitingNode(const ClusterState& state) {
@@ -111,12 +107,13 @@ std::vector<Event> unfinishedRequests(const Frame& frame, std::optional<EndedCha
             if (change->index <= newestIndex) continue;
             newestIndex = change->index;
             if (!mayBeRequested(frame.state, newestIndex)) continue;
-            if (queue.size() == 1 || (queue.size() > 1 && queue[0] != queue[1]))
+            if (queue.size() == 1 || (queue.size() > 1 && queue[0] != queue[1])) {
                 lastEnded = {requestText(frame.state, queue.front()), event.atNs, {}};
+                if (isAction(actionOf(queue.front()), ActionKind::removeNode)) lastEnded->removed = queue.front().node;
+            }
             if (!queue.empty()) queue.erase(queue.begin());
         } else if (const auto* const process = std::get_if<ProcessChanged>(&event.kind)) {
-            if (process->state == ProcessState::stopped && lastEnded &&
-                endsWithExitOf(*lastEnded, frame.state.nameOf(event.node)))
+            if (process->state == ProcessState::stopped && lastEnded && lastEnded->removed == event.node)
                 lastEnded->atNs = event.atNs;
             continue;
         } else if (actionOf(event).outcome == ActionOutcome::failed && changesMembers(actionOf(event))) {
@@ -124,10 +121,10 @@ std::vector<Event> unfinishedRequests(const Frame& frame, std::optional<EndedCha
             if (!withdrawsAction(actionOf(event))) continue;
             if (!queue.empty())
                 std::erase_if(queue, [atNs = queue.front().atNs](const Event& one) { return one.atNs == atNs; });
-        } else if (const ActionTaken& action = actionOf(event); changesMembers(action) &&
-                                                                action.outcome == ActionOutcome::done &&
-                                                                (event.node != 0 || isAction(action, "addNode"))) {
-            queue.insert(queue.end(), isAction(action, "wipeNode") ? 2 : 1, event);
+        } else if (const ActionTaken& action = actionOf(event);
+                   changesMembers(action) && action.outcome == ActionOutcome::done &&
+                   (event.node != 0 || isAction(action, ActionKind::addNode))) {
+            queue.insert(queue.end(), isAction(action, ActionKind::wipeNode) ? 2 : 1, event);
         } else {
             continue;
         }
@@ -137,11 +134,11 @@ std::vector<Event> unfinishedRequests(const Frame& frame, std::optional<EndedCha
     // Unless the cluster is rewindable, a request is recorded only after it has ended.
     const auto hasEnded = [&](const Event& request) {
         if (frame.nowNs - progressNs > kMaxWaitNs) return true;
-        if (isAction(actionOf(request), "promoteNode"))
+        if (isAction(actionOf(request), ActionKind::promoteNode))
             return std::ranges::count(frame.state.configuration.learners, request.node) == 0;
-        if (isAction(actionOf(request), "removeNode")) return !frame.state.isMember(request.node);
+        if (isAction(actionOf(request), ActionKind::removeNode)) return !frame.state.isMember(request.node);
         const std::string name = frame.state.nameOf(request.node);
-        return isAction(actionOf(request), "wipeNode") &&
+        return isAction(actionOf(request), ActionKind::wipeNode) &&
                std::ranges::any_of(frame.state.nodes, [&](const auto& other) {
                    return other.first != request.node && !other.second.left && other.second.name == name;
                });
@@ -151,11 +148,9 @@ std::vector<Event> unfinishedRequests(const Frame& frame, std::optional<EndedCha
 }
 
 std::optional<base::Text> uncommittedChange(const NodeState& leader) {
-    constexpr std::uint64_t kMaxEntries = 256;
-    for (std::uint64_t index = leader.log.appliedIndex + 1;
-         index <= std::min(leader.log.lastIndex, leader.log.appliedIndex + kMaxEntries); ++index)
-        if (const LogEntry* const entry = leader.log.find(index); entry && isMemberChange(entry->operation->kind))
-            return base::Text{RAFTARIUM_TEXT("Caption", "for #{0} to commit"), {index}};
+    if (const LogEntry* const entry =
+            captions::findEntry(leader.log, leader.log.appliedIndex, leader.log.lastIndex, captions::isMemberEntry))
+        return base::Text{RAFTARIUM_TEXT("Caption", "for #{0} to commit"), {entry->index}};
     return std::nullopt;
 }
 
@@ -167,7 +162,8 @@ base::Text firstRequestsReason(const Frame& frame, const NodeState* leader, cons
         return {RAFTARIUM_TEXT("Caption", "for {0} to exit"), {exiting->name}};
     if (leader->log.termAt(leader->log.commitIndex).value_or(leader->term) != leader->term)
         return {RAFTARIUM_TEXT("Caption", "for {0}'s first commit"), {leader->name}};
-    if (isAction(actionOf(request), "promoteNode")) return {RAFTARIUM_TEXT("Caption", "for the next attempt"), {}};
+    if (isAction(actionOf(request), ActionKind::promoteNode))
+        return {RAFTARIUM_TEXT("Caption", "for the next attempt"), {}};
     if (request.node == leader->id) return {RAFTARIUM_TEXT("Caption", "forwarded to {0}"), {leader->name}};
     const std::size_t voters = state.configuration.voters.size();
     constexpr TimeNs kRecentNs = 6'000'000'000;
@@ -193,7 +189,7 @@ NodeId transfereeOf(const NodeState& leader) {
 Changes changesAt(const Frame& frame) {
     using namespace change_wait;
     const NodeState* leader = frame.state.node(leadershipOf(frame.state).leader);
-    if (!captions::isRunning(leader) || leader->role != Role::leader) leader = nullptr;
+    if (!captions::isLeader(leader)) leader = nullptr;
     std::vector<PendingChange> changes;
     std::optional<EndedChange> lastEnded;
     for (const Event& event : unfinishedRequests(frame, lastEnded)) {
@@ -210,7 +206,7 @@ Changes changesAt(const Frame& frame) {
                                 event.atNs}});
     }
     if (const NodeState* const exiting = exitingNode(frame.state); exiting != nullptr && lastEnded &&
-                                                                   endsWithExitOf(*lastEnded, exiting->name) &&
+                                                                   lastEnded->removed == exiting->id &&
                                                                    frame.nowNs - lastEnded->atNs <= kMaxWaitNs) {
         changes.insert(changes.begin(),
                        {lastEnded->request, {{}, {RAFTARIUM_TEXT("Caption", "for {0} to exit"), {exiting->name}}}});
@@ -232,8 +228,7 @@ Changes changesAt(const Frame& frame) {
 std::optional<base::Text> whyRefused(const ClusterState& state, OperationKind change, NodeId node) {
     if (change == OperationKind::promoteMember) {
         const NodeState* const leader = state.node(leadershipOf(state).leader);
-        if (!captions::isRunning(leader) || leader->role != Role::leader || !leader->has(Facet::progress))
-            return std::nullopt;
+        if (leader == nullptr || !captions::isLeader(leader) || !leader->has(Facet::progress)) return std::nullopt;
         const std::uint64_t match = change_wait::matchOf(*leader, node),
                             own = change_wait::matchOf(*leader, leader->id);
         if (10 * match >= 9 * own) return std::nullopt;

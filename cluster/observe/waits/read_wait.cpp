@@ -136,8 +136,7 @@ bool hasOpenRound(const Frame& frame, const NodeState& node, TimeNs beforeNs) {
 
 Wait whileConfirming(const ClusterState& state, const ClientStatus& client, const Round& round) {
     const NodeState* const leader = state.node(round.leader);
-    if (!captions::isRunning(leader) || leader->role != Role::leader)
-        return {{}, {RAFTARIUM_TEXT("Caption", "for a leader"), {}}};
+    if (leader == nullptr || !captions::isLeader(leader)) return {{}, {RAFTARIUM_TEXT("Caption", "for a leader"), {}}};
     const std::vector<NodeId>& voters = leader->configuration.voters;
     std::vector<NodeId> replied;
     std::size_t count = 1;

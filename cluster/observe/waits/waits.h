@@ -59,7 +59,8 @@ struct EndedChange {
     TimeNs atNs = 0;
     std::string error;  // empty if the change succeeded
     bool isTransfer = false;
-    base::Text note{};  // may be empty
+    base::Text note{};   // may be empty
+    NodeId removed = 0;  // set if the change has removed this member, and so ends with its exit
 };
 struct Changes {
     std::vector<PendingChange> pending;

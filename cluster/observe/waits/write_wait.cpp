@@ -4,7 +4,6 @@
 // This file follows a client's write from its node to the leader's log, and back.
 
 #include "cluster/observe/caption/caption_parts.h"
-#include "cluster/observe/etcd_differences.h"
 #include "cluster/observe/waits/waits.h"
 
 #include <algorithm>
@@ -49,24 +48,25 @@ Forwarding forwardingOf(const Frame& frame, const ClientStatus& client) {
 std::optional<Wait> withoutEntry(const Frame& frame, const ClientStatus& client, const NodeState& node) {
     const base::TextValue write = captions::writeText(client.operation);
     const Forwarding forwarding = forwardingOf(frame, client);
+    // Another program may have given up unseen, so no caption says that it waits.
+    const auto ifNamed = [&client](TimeNs sinceNs) { return client.name.empty() ? 0 : sinceNs; };
     const NodeState* const holder = !forwarding.message                     ? &node
                                     : forwarding.end == FlightEnd::received ? frame.state.node(forwarding.message->to)
                                                                             : nullptr;
     if (holder != nullptr && captions::isRunning(holder) && transfereeOf(*holder) != 0) {
         const std::string target = frame.state.nameOf(transfereeOf(*holder));
-        return Wait{
-            {RAFTARIUM_TEXT("Caption",
-                            "{0} is handing over leadership to {1}, so {2}'s write waits until that has ended. {3}"),
-             {holder->name, target, clientName(client), base::Text{kWriteDuringTransfer.sentence, {}}}},
-            {RAFTARIUM_TEXT("Caption", "for the transfer to {0}"), {target}},
-            std::max(forwarding.sinceNs, client.changedNs)};
+        return Wait{{RAFTARIUM_TEXT("Caption",
+                                    "{0} is handing over leadership to {1}, so {2}'s write waits until that has ended"),
+                     {holder->name, target, clientName(client)}},
+                    {RAFTARIUM_TEXT("Caption", "for the transfer to {0}"), {target}},
+                    ifNamed(std::max(forwarding.sinceNs, client.changedNs))};
     }
     if (!forwarding.message) {
         if (node.leader != 0) return std::nullopt;
         return Wait{{RAFTARIUM_TEXT("Caption", "{0} has no leader, so {1}'s write waits there"),
                      {node.name, clientName(client)}},
                     {RAFTARIUM_TEXT("Caption", "for a leader"), {}},
-                    client.changedNs};
+                    ifNamed(client.changedNs)};
     }
     const std::string leader = frame.state.nameOf(forwarding.message->to);
     const base::Text lost{RAFTARIUM_TEXT("Caption", "request lost, no retry"), {}};
@@ -95,7 +95,7 @@ std::optional<Wait> withoutEntry(const Frame& frame, const ClientStatus& client,
                                 "then be applied twice, so {2} waits for a timeout"),
                  {node.name, write, clientName(client)}},
                 lost,
-                forwarding.sinceNs,
+                ifNamed(forwarding.sinceNs),
                 0,
                 true};
 }
@@ -147,13 +147,7 @@ std::optional<Wait> writeWait(const Frame& frame, const ClientStatus& client) {
     const std::uint64_t index = client.findings.entryIndex;
     if (client.name.empty() && isMemberChange(client.operation.kind))
         return write_wait::ofMemberChange(frame, client, node);
-    if (index == 0) {
-        std::optional<Wait> wait = write_wait::withoutEntry(frame, client, node);
-        // Another program may have given up unseen, so no caption says that it waits.
-        if (wait && client.name.empty() && std::ranges::count(wait->sentence.values, clientName(client)) > 0)
-            wait->sinceNs = 0;
-        return wait;
-    }
+    if (index == 0) return write_wait::withoutEntry(frame, client, node);
     if (client.findings.fate == EntryFate::committed && client.operation.kind == OperationKind::compact &&
         node.log.appliedIndex >= index)
         return Wait{{}, {RAFTARIUM_TEXT("Ring", "for the cleanup"), {}}};

@@ -56,8 +56,9 @@ void Grader::countTimingActions(const observe::Event& event) {
     const auto* const action = std::get_if<observe::ActionTaken>(&event.kind);
     if (action == nullptr || action->outcome != observe::ActionOutcome::done) return;
     auto* const count = std::get_if<std::int64_t>(&m_names[kTimingActions]);  // unless the file remembers this name
-    for (const char* name : {"campaign", "timeOut", "holdLink", "delayLink", "resolveHeld"})
-        if (count != nullptr && observe::isAction(*action, name)) ++*count;
+    using enum observe::ActionKind;
+    for (const observe::ActionKind kind : {campaign, timeOut, holdLink, delayLink, resolveHeld})
+        if (count != nullptr && observe::isAction(*action, kind)) ++*count;
 }
 
 void Grader::add(const observe::Event& event, const observe::ClusterState& after) {
