@@ -3,9 +3,26 @@
 
 #include "cluster/control/action/action.h"
 
+#include <array>
+#include <utility>
+
 namespace raftarium::control {
 
+namespace {
+
+template <typename... Kinds>
+ActionVariant movedFrom(std::size_t index, void* kind, const std::variant<Kinds...>* /*variant*/) {
+    static constexpr std::array kMovers{+[](void* source) {
+        return ActionVariant(std::in_place_type<Kinds>, std::move(*static_cast<Kinds*>(source)));
+    }...};
+    return kMovers[index](kind);
+}
+
+}  // namespace
+
 Action::Action() = default;
+Action::Action(std::size_t index, void* kind)
+    : ActionVariant(movedFrom(index, kind, static_cast<const ActionVariant*>(nullptr))) {}
 Action::Action(const Action& other) = default;
 Action::Action(Action&& other) noexcept = default;
 Action::~Action() = default;

@@ -17,10 +17,12 @@
 
 #include <nlohmann/json_fwd.hpp>
 
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <variant>
 #include <vector>
 
@@ -364,12 +366,24 @@ using ActionVariant =
                  StallCompaction, Unstall, CatchUp, TimeOut, StopClock, RunClock, StepClock, SetClockSpeed, PowerOff,
                  TrimLog>;
 
-// Copied and compared in one place: what the compiler makes of so many alternatives would cost most in every source
-// that passes actions on.
+// Returns the index of Kind in the variant, or the number of alternatives if Kind is not one of them.
+template <typename Kind, typename... Kinds>
+consteval std::size_t indexOfKind(const std::variant<Kinds...>* /*variant*/) {
+    std::size_t index = 0;
+    static_cast<void>(((std::is_same_v<Kind, Kinds> || (++index, false)) || ...));
+    return index;
+}
+template <typename Kind>
+inline constexpr std::size_t kActionIndex = indexOfKind<Kind>(static_cast<const ActionVariant*>(nullptr));
+
+// Created, copied and compared in one place: what the compiler makes of so many alternatives would cost most in every
+// source that passes actions on.
 class Action : public ActionVariant {
 public:
-    using ActionVariant::ActionVariant;
     Action();
+    template <typename Kind>
+        requires(kActionIndex<Kind> < std::variant_size_v<ActionVariant>)
+    Action(Kind kind) : Action(kActionIndex<Kind>, &kind) {}
     Action(const Action& other);
     Action(Action&& other) noexcept;
     ~Action();
@@ -377,6 +391,9 @@ public:
     Action& operator=(Action&& other) noexcept;
     friend bool operator==(const Action& a, const Action& b);
     friend bool operator<(const Action& a, const Action& b) = delete;  // or Qt tries that of the variant
+
+private:
+    Action(std::size_t index, void* kind);  // moves from the alternative at that index
 };
 
 struct ActionOutcome {

@@ -17,7 +17,7 @@ namespace {
 
 template <std::size_t... I>
 std::vector<Action> oneOfEach(std::index_sequence<I...>) {
-    return {Action(std::in_place_index<I>)...};
+    return {Action(std::variant_alternative_t<I, ActionVariant>{})...};
 }
 
 struct NodesOf : NoFields {
