@@ -11,19 +11,13 @@ set(QT_QML_OUTPUT_DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/qml)
 add_library(raftarium_gui_precompiled STATIC ${RAFTARIUM_EMPTY_SOURCE})
 target_link_libraries(raftarium_gui_precompiled PRIVATE Qt6::Quick raftarium_warnings)
 target_precompile_headers(raftarium_gui_precompiled PRIVATE <QAbstractListModel> <QGuiApplication> <QPainterPath> <QPointer> <QQmlEngine>
-  <QQuickItem> <QQuickWindow> <QSGGeometryNode> <QStringList> <QTimer> <QVariant> <QtQml/qqmlextensionplugin.h>
+  <QQuickItem> <QQuickWindow> <QSGGeometryNode> <QStringList> <QTimer> <QVariant>
   <algorithm> <array> <chrono> <cstdint> <deque> <functional> <map> <memory> <mutex> <optional> <set> <string> <string_view> <thread>
   <utility> <variant> <vector> <gui/session/models/session.h>)
 target_include_directories(raftarium_gui_precompiled PRIVATE ${PROJECT_SOURCE_DIR})
 
-# The same for the areas' plugins, whose macros change what Qt's headers say.
-add_library(raftarium_gui_plugin_precompiled STATIC ${RAFTARIUM_EMPTY_SOURCE})
-target_link_libraries(raftarium_gui_plugin_precompiled PRIVATE Qt6::Quick)
-target_compile_definitions(raftarium_gui_plugin_precompiled PRIVATE QT_DEPRECATED_WARNINGS QT_PLUGIN QT_STATICPLUGIN)
-target_precompile_headers(raftarium_gui_plugin_precompiled PRIVATE <QtPlugin> <QtQml/qqmlextensionplugin.h>)
-
 # raftarium_gui_area(NAME MODULE Raftarium.Name IMPORTS ... DEPS ...): all sources and QML files of the folder as library
-# raftarium_gui_NAME with its plugin raftarium_gui_NAMEplugin; main.cpp is a program's own.
+# raftarium_gui_NAME; main.cpp is a program's own.
 function(raftarium_gui_area name)
   cmake_parse_arguments(ARG "" "MODULE" "DEPS;IMPORTS" ${ARGN})
   file(GLOB_RECURSE ARG_SOURCES CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cpp *.h)
@@ -38,14 +32,20 @@ function(raftarium_gui_area name)
     set(cache NO_CACHEGEN)
   endif()
   qt_add_qml_module(raftarium_gui_${name} URI ${ARG_MODULE} VERSION 1.0 RESOURCE_PREFIX /qt/qml QML_FILES ${ARG_QML}
-    DEPENDENCIES QtQuick ${ARG_IMPORTS} ${cache})
+    DEPENDENCIES QtQuick ${ARG_IMPORTS} ${cache} NO_PLUGIN)
+  # A plugin would take several more sources to compile. Without one, the linker must be told to keep the code that registers the types.
+  string(REPLACE . _ uri ${ARG_MODULE})
+  string(LENGTH qml_register_types_${uri} length)
+  target_link_options(raftarium_gui_${name} INTERFACE LINKER:--undefined=_Z${length}qml_register_types_${uri}v)
   get_target_property(generated raftarium_gui_${name} SOURCES)
   list(FILTER generated INCLUDE REGEX "_(qml|qmltyperegistrations)\\.cpp$")
-  # The generated code is compiled apart from ours, so that editing a QML file recompiles none of our sources.
+  # The byte code is compiled apart from our sources and their moc code, so that editing a QML file recompiles none of them.
   set_target_properties(raftarium_gui_${name} PROPERTIES UNITY_BUILD_MODE GROUP)
-  set_source_files_properties(${ARG_SOURCES} PROPERTIES UNITY_GROUP sources)
-  set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/raftarium_gui_${name}_autogen/mocs_compilation.cpp ${generated}
-    PROPERTIES UNITY_GROUP generated SKIP_UNITY_BUILD_INCLUSION OFF)
+  set(registrations ${generated})
+  list(FILTER registrations INCLUDE REGEX "registrations")
+  set_source_files_properties(${generated} PROPERTIES UNITY_GROUP generated SKIP_UNITY_BUILD_INCLUSION OFF)
+  set_source_files_properties(${ARG_SOURCES} ${CMAKE_CURRENT_BINARY_DIR}/raftarium_gui_${name}_autogen/mocs_compilation.cpp ${registrations}
+    PROPERTIES UNITY_GROUP sources SKIP_UNITY_BUILD_INCLUSION OFF)
   raftarium_link_first(raftarium_gui_${name})
   target_include_directories(raftarium_gui_${name} PUBLIC ${PROJECT_SOURCE_DIR} ${CMAKE_CURRENT_SOURCE_DIR})
   # The code that Qt generates for QML types includes their headers by the file's name alone.
@@ -66,12 +66,6 @@ function(raftarium_gui_area name)
   if(TARGET raftarium_gui_${name}_qmlcache)
     raftarium_unoptimized(raftarium_gui_${name}_qmlcache)  # it may inherit -O0 from the area
   endif()
-  foreach(part plugin plugin_init)
-    if(TARGET raftarium_gui_${name}${part})
-      target_precompile_headers(raftarium_gui_${name}${part} REUSE_FROM raftarium_gui_plugin_precompiled)
-    endif()
-  endforeach()
-  raftarium_moc(raftarium_gui_${name}plugin)
   if(ARG_QML)
     set_property(GLOBAL APPEND PROPERTY RAFTARIUM_QML_AREAS ${name})  # that tests/gui checks
   endif()

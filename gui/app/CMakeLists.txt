@@ -8,14 +8,8 @@ qt_add_resources(raftarium_gui_app raftarium_icons PREFIX /icons BASE ${PROJECT_
 set(web ${PROJECT_SOURCE_DIR}/resources/web)
 qt_add_resources(raftarium_gui_app raftarium_web PREFIX /web BASE ${web} FILES ${web}/index.html ${web}/screen.js ${web}/keyboard.js)
 
-# Everything a program needs that shows the main window.
-add_library(raftarium_gui INTERFACE)
-target_link_libraries(raftarium_gui INTERFACE raftarium_gui_app raftarium_gui_appplugin raftarium_gui_browserplugin raftarium_gui_exercisesplugin raftarium_gui_exportplugin raftarium_gui_filesplugin raftarium_gui_glyphsplugin raftarium_gui_guideplugin raftarium_gui_lessonsplugin raftarium_gui_modelsplugin
-  raftarium_gui_panelsplugin raftarium_gui_spacetimeplugin raftarium_gui_stageplugin raftarium_gui_themeplugin raftarium_gui_timelineplugin raftarium_gui_viewsplugin
-  raftarium_gui_keysplugin raftarium_gui_postmortemplugin raftarium_gui_walplugin raftarium_gui_widgetsplugin)
-
 add_executable(raftarium main.cpp)
-target_link_libraries(raftarium PRIVATE raftarium_commit raftarium_gui raftarium_gui_document raftarium_warnings)
+target_link_libraries(raftarium PRIVATE raftarium_commit raftarium_gui_app raftarium_gui_document raftarium_warnings)
 target_compile_options(raftarium PRIVATE -fPIC)  # like the precompiled headers
 target_precompile_headers(raftarium REUSE_FROM raftarium_gui_precompiled)
 install(TARGETS raftarium RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})

@@ -6,7 +6,7 @@ remove_definitions(-DQT_NO_EMIT)
 
 add_executable(show_synthetic show_synthetic.cpp)
 set_target_properties(show_synthetic PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
-target_link_libraries(show_synthetic PRIVATE raftarium_gui raftarium_synthetic raftarium_warnings)
+target_link_libraries(show_synthetic PRIVATE raftarium_gui_app raftarium_synthetic raftarium_warnings)
 raftarium_not_for_tests(show_synthetic)
 
 add_library(raftarium_test_gui STATIC ${RAFTARIUM_EMPTY_SOURCE})
@@ -99,7 +99,7 @@ raftarium_tests(gui LABEL gui PRECOMPILED gui MAIN main.cpp SOURCES
   text_walk.h
   wal_user.h
   window_test.h
-  DEPS raftarium_test_layout raftarium_test_ports raftarium_gui raftarium_synthetic)
+  DEPS raftarium_test_layout raftarium_test_ports raftarium_gui_app raftarium_synthetic)
 set_tests_properties(test_cluster_link test_cross_links test_entry_fates test_free_play test_free_play_controls test_free_play_rewind test_rewind_positions test_wide_stage test_lesson_flow test_paused_cluster PROPERTIES TIMEOUT 600)
 set_tests_properties(test_lesson_copy test_lesson_review test_puzzle_window PROPERTIES TIMEOUT 600)
 set_tests_properties(test_copied_commands test_gui_smoke test_laboratory test_lesson_player test_lesson_wander test_live_class PROPERTIES TIMEOUT 900)
@@ -125,7 +125,7 @@ set_tests_properties(test_two_screens test_export_scaled PROPERTIES LABELS gui)
 add_executable(test_quick quick/main.cpp quick/bench.cpp quick/bench.h fake_cluster.h)
 set_target_properties(test_quick PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/tests)
 raftarium_moc(test_quick)
-target_link_libraries(test_quick PRIVATE raftarium_gui raftarium_synthetic Qt6::QuickTest raftarium_test_runner raftarium_test_flags raftarium_warnings)
+target_link_libraries(test_quick PRIVATE raftarium_gui_app raftarium_synthetic Qt6::QuickTest raftarium_test_runner raftarium_test_flags raftarium_warnings)
 target_compile_options(test_quick PRIVATE -fPIC)
 target_precompile_headers(test_quick REUSE_FROM raftarium_test_gui)
 add_dependencies(test_quick raftarium-node raftariumctl)

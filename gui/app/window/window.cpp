@@ -20,29 +20,9 @@
 #include <QOpenGLFunctions>
 #include <QQmlComponent>
 #include <QQuickItem>
-#include <QtQml/qqmlextensionplugin.h>
 
 #include <cstdio>
 #include <cstdlib>
-
-Q_IMPORT_QML_PLUGIN(Raftarium_AppPlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_BrowserPlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_ExportPlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_FilesPlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_GlyphsPlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_GuidePlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_KeysPlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_LessonsPlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_ModelsPlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_PanelsPlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_PostMortemPlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_SpaceTimePlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_StagePlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_ThemePlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_TimelinePlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_ViewsPlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_WalPlugin)
-Q_IMPORT_QML_PLUGIN(Raftarium_WidgetsPlugin)
 
 #ifdef __SANITIZE_ADDRESS__
 // This keeps the OpenGL driver loaded until exit. Otherwise, LeakSanitizer reports what only its globals point to.
