@@ -99,17 +99,16 @@ private slots:
         QCOMPARE(encodeSpec(*again), encodeSpec(*spec));
     }
 
-    // A cluster without TLS is written as before there was any; older programs open it.
     void tlsIsKept() {
         auto spec = decodeSpec(kGood, "/somewhere/demo");
         QVERIFY(spec.ok());
         QVERIFY(spec->tls == ClientTls::off && !spec->credentials().given());
-        QVERIFY(encodeSpec(*spec).find("\"formatVersion\": 1,") != std::string::npos);
+        QVERIFY(encodeSpec(*spec).find("\"formatVersion\": 6,") != std::string::npos);
         QVERIFY(encodeSpec(*spec).find("tls") == std::string::npos);
         for (const ClientTls tls : {ClientTls::server, ClientTls::mutual}) {
             spec->tls = tls;
             const std::string text = encodeSpec(*spec);
-            QVERIFY2(text.find("\"formatVersion\": 2,") != std::string::npos, text.c_str());
+            QVERIFY2(text.find("\"formatVersion\": 6,") != std::string::npos, text.c_str());
             const auto again = decodeSpec(text, "/moved/demo");
             QVERIFY2(again.ok(), again ? "" : again.error().text.c_str());
             QVERIFY(again->tls == tls);
@@ -153,7 +152,7 @@ private slots:
         spec->copiedFrom = "demo";
         spec->nodes[0].knownPeerPort = 12345;
         const std::string text = encodeSpec(*spec);
-        QVERIFY2(text.find("\"formatVersion\": 3,") != std::string::npos, text.c_str());
+        QVERIFY2(text.find("\"formatVersion\": 6,") != std::string::npos, text.c_str());
         const auto again = decodeSpec(text, "/somewhere/demo");
         QVERIFY2(again.ok(), again ? "" : again.error().text.c_str());
         QCOMPARE(again->nodes[0].knownPeerUrl(), std::string("http://127.0.0.1:12345"));

@@ -33,8 +33,6 @@ using nlohmann::json;
 
 constexpr const char* kFormat = "raftarium-cluster";
 constexpr std::size_t kForeignNameMax = 60, kRuleNameMax = 60;
-constexpr std::uint32_t kFormatFirst = 1, kFormatWithTls = 2, kFormatOfCopies = 3, kFormatWithPeers = 4,
-                        kFormatWithoutRule = 5, kFormatWithLogs = 6;
 constexpr std::pair<ClientTls, const char*> kClientTls[] = {
     {ClientTls::off, "off"}, {ClientTls::server, "server"}, {ClientTls::mutual, "mutual"}};
 
@@ -271,12 +269,7 @@ std::string encodeSpec(const ClusterSpec& spec) {
         if (node.rejoinsAsLearner) nodes.back()["rejoinsAsLearner"] = true;
     }
     json object = {{"format", kFormat},
-                   {"formatVersion", !spec.logs.empty()            ? kFormatWithLogs
-                                     : !spec.missingRule.empty()   ? kFormatWithoutRule
-                                     : spec.joined || spec.peerTls ? kFormatWithPeers
-                                     : !spec.instance.empty()      ? kFormatOfCopies
-                                     : spec.tls != ClientTls::off  ? kFormatWithTls
-                                                                   : kFormatFirst},
+                   {"formatVersion", kSpecFormatVersion},
                    {"name", spec.name},
                    {"token", spec.token},
                    {"pace", paceName(spec.pace)},

@@ -12,8 +12,7 @@
 namespace raftarium::control {
 
 // Version 2 has the field "tls", version 3 those of a copied cluster, version 4 TLS between the members and clusters of
-// others that one of ours has joined, version 5 clusters that lack a rule, and version 6 given logs. A cluster is
-// written in the oldest version that has what it needs, so that older programs read it, too.
+// others that one of ours has joined, version 5 clusters that lack a rule, and version 6 given logs.
 inline constexpr std::uint32_t kSpecFormatVersion = 6;
 
 // What a person can write in a command line without quotes, and what is no option: so are members of others called
