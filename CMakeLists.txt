@@ -28,7 +28,7 @@ include(packaging/cmake/dependencies.cmake)
 include(packaging/cmake/compiler_cache.cmake)
 include(packaging/cmake/optimization.cmake)
 
-# These wrappers turn off a warning inside one header of another project.
+# Each of these wrappers corrects one header of another project: it turns off a warning there, or saves compile time.
 include_directories(BEFORE SYSTEM packaging/cmake/header_wrappers)
 
 # Every unused library would slow down the start of a program.
@@ -86,13 +86,23 @@ set(RAFTARIUM_COMMON_HEADERS <absl/container/btree_map.h> <absl/container/btree_
   <deque> <filesystem> <fstream> <functional> <future> <limits> <map> <memory> <mutex> <optional> <set> <span> <sstream> <string>
   <string_view> <thread> <utility> <variant> <vector>)
 
-# raftarium_layer(NAME DEPS ... [PRECOMPILED base|messages|services] [SOURCES a.cpp ...]): one folder of cluster/ with its rooms
-# as a static library raftarium_NAME, made of all sources in it unless some are named. PRECOMPILED names the library
-# (raftarium_base, or one of cluster/CMakeLists.txt) whose precompiled headers its sources start from.
+# raftarium_layer(NAME DEPS ... [PRECOMPILED base|messages|services] [SOURCES a.cpp ...] [COLD pattern ...]) makes the static library
+# raftarium_NAME from all sources in and below a folder of cluster/, or from SOURCES. PRECOMPILED names the library (raftarium_base, or
+# one of cluster/CMakeLists.txt) whose precompiled headers they start from. The sources whose paths start with a COLD pattern are not
+# performance-critical, and become a second library that a quick build does not optimize.
 function(raftarium_layer name)
-  cmake_parse_arguments(ARG "" "PRECOMPILED" "SOURCES;DEPS;PRIVATE_DEPS" ${ARGN})
+  cmake_parse_arguments(ARG "" "PRECOMPILED" "SOURCES;DEPS;PRIVATE_DEPS;COLD" ${ARGN})
   if(NOT ARG_SOURCES)
     file(GLOB_RECURSE ARG_SOURCES CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cpp)
+  endif()
+  if(ARG_COLD)
+    list(JOIN ARG_COLD | pattern)
+    set(cold ${ARG_SOURCES})
+    list(FILTER cold INCLUDE REGEX "^(${pattern})")
+    list(FILTER ARG_SOURCES EXCLUDE REGEX "^(${pattern})")
+    raftarium_layer(${name}_cold PRECOMPILED ${ARG_PRECOMPILED} SOURCES ${cold} PRIVATE_DEPS raftarium_${name} ${ARG_PRIVATE_DEPS})
+    raftarium_unoptimized(raftarium_${name}_cold)
+    list(APPEND ARG_PRIVATE_DEPS raftarium_${name}_cold)
   endif()
   if(ARG_SOURCES)
     add_library(raftarium_${name} STATIC ${ARG_SOURCES})

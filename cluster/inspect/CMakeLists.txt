@@ -1,4 +1,5 @@
 raftarium_layer(inspect PRECOMPILED messages DEPS raftarium_archive raftarium_storage
+  COLD "postmortem/(alarms|diagnosis|member_selection|recovery_(commands|notes|options)|report_|salvage|startup|verdict|warnings)"
   PRIVATE_DEPS nlohmann_json::nlohmann_json raftarium_kubernetes_schemas protobuf::libprotobuf absl::strings absl::time)
 
 # The Kubernetes schemas are optional. They come from the packages golang-k8s-api-dev and golang-k8s-apimachinery-dev, either unpacked
