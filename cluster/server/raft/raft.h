@@ -72,7 +72,6 @@ private:
     void send(Message message);
     bool acceptHigherTerm(const Message& message);
     void answerLowerTerm(const Message& message);
-    void handleVoteRequest(const Message& message);
     void handleStorageAppendResp(const Message& message);
     void handleStorageApplyResp(const Message& message);
     void tickElection();
@@ -86,6 +85,9 @@ private:
     void becomeLeader();
     void appliedTo(Index index, std::uint64_t bytes);
     void appliedSnapshot(const Snapshot& snapshot);
+
+    // raft_vote.cpp
+    void handleVoteRequest(const Message& message);
 
     // raft_candidate.cpp
     void hup(CampaignKind kind, RoleCause cause);
