@@ -2496,10 +2496,6 @@
         <translation>{0} 启动了，但它已被移除，无法重新加入</translation>
     </message>
     <message>
-        <source>{0} appends a membership change as entry {1}, because a cut link still counts as connected here</source>
-        <translation>{0} 把成员变更追加为条目 {1}，因为这里被切断的链路仍算作已连接</translation>
-    </message>
-    <message>
         <source>the batch that ends with {0}</source>
         <translation>一批写入（最后一个是 {0}）</translation>
     </message>

@@ -75,14 +75,6 @@ std::vector<Rule> requestRules() {
          [](In c) { return c.client(1).name.empty() && leads(c.node(2)); }},
         {"N revokes the lease that C left behind, .*",
          [](In c) { return c.client(2).name.empty() && leads(c.node(1)); }},
-        {"N appends a membership change as entry #, because a cut link .*",
-         [](In c) {
-             const observe::LogEntry* entry = c.node(1).log.find(c.number(2));
-             const auto isCutOff = [&c](const NodeState& node) {
-                 return isBlocked(c.node(1), node) || isBlocked(node, c.node(1));
-             };
-             return leads(c.node(1)) && entry != nullptr && entry->type != 0 && c.voters(isCutOff) > 0;
-         }},
         {"N serves a serializable read of W at revision # without checking .*",
          [](In c) { return c.node(1).revision == c.text(3).toLongLong(); }},
         {"The cluster is at revision #", [](In c) { return c.state.revision == c.text(1).toLongLong(); }},

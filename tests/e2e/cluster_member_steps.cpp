@@ -43,7 +43,7 @@ private slots:
         STEP_TO("sends a copy of its own store as a backup");
         stage.act(control::Partition{{{stage.cluster.others({leader}).front()}}});
         stage.act(control::AddNode{false});
-        STEP_TO("a cut link still counts as connected");
+        STEP_TO("appends a membership change as entry .* It takes effect after it is committed");
     }
 
     void aLeadersRemovalExplainsItsTransfer() {

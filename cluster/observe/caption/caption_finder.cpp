@@ -30,10 +30,10 @@ MaybeCaption reopening(const History& history, TimeNs nowNs) {
     MaybeCaption found;
     history.visitBack(nowNs, kindSet<ActionTaken, Shared<ClientStatus>>(), kMaxEventsVisited, [&](const Event& event) {
         const auto* const action = std::get_if<ActionTaken>(&event.kind);
-        if (action != nullptr && isAction(*action, ActionKind::reopened) &&
-            nowNs - event.atNs <= CaptionFinder::kMaxAgeNs)
+        if (action == nullptr || nowNs - event.atNs > CaptionFinder::kMaxAgeNs) return false;
+        if (isAction(*action, ActionKind::reopened))
             found = CaptionFact{CaptionKind::other, {{templateOf(Say::reopened), {}}}, event.atNs};
-        return action != nullptr && hashGapIn(*action);
+        return hashGapIn(*action).has_value();
     });
     return found;
 }

@@ -32,14 +32,11 @@ std::optional<TimeNs> nearest(const History& history, TimeNs timeNs, KindSet kin
 
 // An event that is due at the very next instant is the first of a Step, and no frame of its own.
 bool hasStepJustBegun(const History& history, TimeNs timeNs) {
-    bool found = false;
-    history.visitBack(timeNs, kindSet<ClockChanged, ActionTaken, Shared<ClientStatus>>(), kMaxEventsVisited,
-                      [&](const Event& event) {
-                          if (timeNs - event.atNs >= kSameTimeNs || isInput(event)) return false;
-                          found = isStopMark(event);
-                          return !found;
-                      });
-    return found;
+    const auto last = latest(history, timeNs, kindSet<ClockChanged, ActionTaken, Shared<ClientStatus>>(),
+                             [timeNs](const Event& event) {
+                                 return timeNs - event.atNs >= kSameTimeNs || isInput(event) || isStopMark(event);
+                             });
+    return last && timeNs - last->atNs < kSameTimeNs && isStopMark(*last);
 }
 
 // False in the middle of a burst of events, such as the nodes' reports of one heal. During a pause, no time passes

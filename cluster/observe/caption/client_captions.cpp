@@ -4,7 +4,6 @@
 // These captions describe clients' requests and responses. A write that succeeds is described by its commit.
 
 #include "cluster/common/base/api_error.h"
-#include "cluster/common/base/byte_text.h"
 #include "cluster/common/telemetry/app_watch.h"
 #include "cluster/common/telemetry/command_names.h"
 #include "cluster/common/telemetry/compare_failed.h"
@@ -50,19 +49,20 @@ MaybeCaption describeWrite(const Context& context, const ClientStatus& client) {
             const base::Text reason = failedConditionText(client.operation);
             return context.stepping ? withNote(failed, reason.pattern, reason.values) : failed;
         }
-        if (const NodeId leader = client.findings.appendedBy;
-            leader != 0 && leader != client.node && client.error.empty())
+        if (!client.error.empty()) return std::nullopt;
+        const std::vector<base::TextValue> values{node, write, client.findings.entryIndex, client.name};
+        if (const NodeId leader = client.findings.appendedBy; leader != 0 && leader != client.node)
             return caption(
                 RAFTARIUM_TEXT("Caption",
                                "{0} has learned of the commit and applied {1} (entry {2}), so it responds to {3}"),
-                {node, write, client.findings.entryIndex, client.name});
+                values);
         // A slow disk keeps a leader from responding right after its commit.
-        if (context.stepping && client.error.empty() && client.findings.entryIndex != 0 &&
+        if (context.stepping && client.findings.entryIndex != 0 &&
             context.eventsSince(context.event.atNs - kBurstNs, kindSet<CommitAdvanced>()).empty())
             return caption(
                 RAFTARIUM_TEXT("Caption", "{0} has now synced and applied {1} (entry {2}), so it responds to {3}"),
-                {node, write, client.findings.entryIndex, client.name});
-        if (!context.busy || !client.error.empty() || !changesKeys(client.operation.kind)) return std::nullopt;
+                values);
+        if (!context.busy || !changesKeys(client.operation.kind)) return std::nullopt;
         return caption(RAFTARIUM_TEXT("Caption", "{0} confirms {1} to {2}"), {node, write, client.name});
     }
     return caption(unansweredWriteText(context, client), {client.name, node, write});
@@ -91,17 +91,17 @@ MaybeCaption describeRead(const Context& context, const ClientStatus& client) {
                 : RAFTARIUM_TEXT(
                       "Caption",
                       "{0}'s read of {1} is linearizable, so {2} waits until a majority confirms the leader"));
-    if (client.error.find(base::apiErrorText(base::ApiError::leaderChanged)) != std::string::npos)
-        return describeRejection(context, client);
+    if (base::apiErrorNamed(client.error) == base::ApiError::leaderChanged) return describeRejection(context, client);
+    const NodeState* const own = context.state.node(client.node);
     const auto index =
         client.serializable ? std::nullopt : readIndexOf({context.history, context.state, context.event.atNs}, client);
-    if (client.phase == ClientPhase::timedOut && index && context.state.node(client.node)->log.appliedIndex < *index)
+    if (client.phase == ClientPhase::timedOut && index && own != nullptr && own->log.appliedIndex < *index)
         return context.caption(
             RAFTARIUM_TEXT(
                 "Caption",
                 "{0} gets no response from {2} to the read of {1}, because {2} has not applied the read index {3}"),
             {clientName(client), key, node, *index});
-    if (client.phase == ClientPhase::timedOut && !client.serializable && isRunning(context.state.node(client.node)))
+    if (client.phase == ClientPhase::timedOut && !client.serializable && isRunning(own))
         return caption(RAFTARIUM_TEXT("Caption",
                                       "{0} gets no response from {2} to the read of {1}, because {2} could not "
                                       "confirm that its data is current"));
@@ -117,7 +117,7 @@ MaybeCaption describeRead(const Context& context, const ClientStatus& client) {
             {clientName(client), result, node, client.findings.keyRevision});
     if (index)
         return context.caption(
-            hasReadNewerEntry(*context.state.node(client.node), client, *index)
+            own != nullptr && hasReadNewerEntry(*own, client, *index)
                 ? RAFTARIUM_TEXT("Caption",
                                  "{0} reads {1} from {2}. That is newer than the read index {3}, which is allowed "
                                  "because the write committed while the read waited")
@@ -142,14 +142,14 @@ MaybeCaption describeWatch(const Context& context, const ClientStatus& client) {
     });
     const ClientStatus before = earlier ? *std::get<Shared<ClientStatus>>(earlier->kind) : ClientStatus();
     const std::int64_t from = before.revision > 0 ? before.revision + 1 : client.operation.revision;
-    if (before.phase != ClientPhase::answered && before.count == client.count && from > context.state.revision + 1)
-        return context.caption(RAFTARIUM_TEXT("Caption",
-                                              "{0} watches {1} on {2} from revision {3}, which is in the store's "
-                                              "future, so {0} misses the changes before it"),
-                               {client.name, keysText(client.operation), node, from});
     if (before.phase != ClientPhase::answered && before.count == client.count && from > 0)
         return context.caption(
-            RAFTARIUM_TEXT("Caption", "{0} watches {1} on {2}, and resumes from revision {3}, so no event is missed"),
+            from > context.state.revision + 1
+                ? RAFTARIUM_TEXT("Caption",
+                                 "{0} watches {1} on {2} from revision {3}, which is in the store's future, so {0} "
+                                 "misses the changes before it")
+                : RAFTARIUM_TEXT("Caption",
+                                 "{0} watches {1} on {2}, and resumes from revision {3}, so no event is missed"),
             {client.name, keysText(client.operation), node, from});
     if (client.results.empty())
         return context.caption(
@@ -173,14 +173,19 @@ MaybeCaption describeWatch(const Context& context, const ClientStatus& client) {
                            {node, client.name, writeText(Operation(last)), last.revision});
 }
 
-MaybeCaption describeDefragmentation(const Context& context, const ClientCall& call) {
+MaybeCaption describeMaintenance(const Context& context, const ClientCall& call) {
+    const bool isBackup = call.operation->name == kBackupCommand;
     if (!isRunning(context.node())) return std::nullopt;
-    if (call.answeredNs == 0)
+    if (!isBackup && call.answeredNs == 0)
         return context.caption(
             RAFTARIUM_TEXT("Caption", "{0} gets a request to defragment its own file, which needs no log entry"),
             {context.self()});
     if (call.answeredNs != context.event.atNs) return std::nullopt;
-    return describeDefragmented(context);
+    if (!isBackup) return describeDefragmented(context);
+    return context.caption(RAFTARIUM_TEXT("Caption",
+                                          "{0} sends a copy of its own store as a backup. This needs no log entry and "
+                                          "no quorum, so the backup lacks any write that {0} has not applied"),
+                           {context.self()});
 }
 
 // A waiter for a lock or an election closes its watch as soon as it has got the event.
@@ -195,14 +200,6 @@ MaybeCaption describeServedWatcher(const Context& context, const WatcherMoved& m
                                                   "then closes the watch"),
                                    {context.self(), sent.lastRevision});
     return std::nullopt;
-}
-
-MaybeCaption describeBackup(const Context& context, const ClientCall& call) {
-    if (!isRunning(context.node()) || call.answeredNs != context.event.atNs) return std::nullopt;
-    return context.caption(RAFTARIUM_TEXT("Caption",
-                                          "{0} sends a copy of its own store as a backup. This needs no log entry and "
-                                          "no quorum, so the backup lacks any write that {0} has not applied"),
-                           {context.self()});
 }
 
 }  // namespace
@@ -220,7 +217,8 @@ MaybeCaption describeRejection(const Context& context, const ClientStatus& clien
     const auto caption = [&](base::TextTemplate pattern) {
         return context.caption(pattern, {clientName(client), node});
     };
-    const bool isCompacted = client.error.find(base::apiErrorText(base::ApiError::compacted)) != std::string::npos;
+    const base::ApiError error = base::apiErrorNamed(client.error);
+    const bool isCompacted = error == base::ApiError::compacted;
     const NodeState* const own = context.state.node(client.node);
     if (const std::int64_t needed = client.revision > 0 ? client.revision + 1 : client.operation.revision;
         isCompacted && client.verb == ClientVerb::watch && own != nullptr && 0 < needed &&
@@ -240,8 +238,9 @@ MaybeCaption describeRejection(const Context& context, const ClientStatus& clien
     if (isCompacted && client.verb == ClientVerb::read)
         return caption(RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s read, because that revision was compacted"));
     using enum base::ApiError;
+    if (client.error.ends_with(base::apiErrorText(proposalDropped)))  // a client puts its endpoint before this text
+        return caption(RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s request, because no leader can append it now"));
     constexpr std::pair<base::ApiError, base::TextTemplate> kReasons[] = {
-        {proposalDropped, RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s request, because no leader can append it now")},
         {notSupportedForLearner,
          RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s request, because a learner serves only serializable reads")},
         {leaderChanged,
@@ -254,8 +253,8 @@ MaybeCaption describeRejection(const Context& context, const ClientStatus& clien
         {noSpace, RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s request, because the store has exceeded its quota")},
         {leaseNotFound,
          RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s request, because the lease does not exist, or has ended")}};
-    for (const auto& [error, reason] : kReasons)
-        if (client.error.find(base::apiErrorText(error)) != std::string::npos) return caption(reason);
+    for (const auto& [known, reason] : kReasons)
+        if (error == known) return caption(reason);
     return caption(RAFTARIUM_TEXT("Caption", "{1} rejects {0}'s request"));
 }
 
@@ -294,16 +293,17 @@ MaybeCaption describe(const Context& context, const Shared<ClientStatus>& report
 
 // During a pause, this says how another program's request has ended, unless it became an entry.
 MaybeCaption describe(const Context& context, const ClientRequest& request) {
-    const auto call = context.state.calls.find(request.requestId);
-    if (call != context.state.calls.end() && needsNoEntry(*call->second.operation) && call->second.error.empty()) {
-        if (call->second.operation->name == kDefragCommand) return describeDefragmentation(context, call->second);
-        if (call->second.operation->name == kBackupCommand) return describeBackup(context, call->second);
-    }
-    if (call == context.state.calls.end() || call->second.answeredNs != context.event.atNs || call->second.index != 0 ||
-        !isFromOtherProgram(call->second) || !isPausedAt(context.history, context.event.atNs))
+    const auto found = context.state.calls.find(request.requestId);
+    if (found == context.state.calls.end()) return std::nullopt;
+    const ClientCall& call = found->second;
+    const Operation& operation = *call.operation;
+    if (needsNoEntry(operation) && call.error.empty() &&
+        (operation.name == kDefragCommand || operation.name == kBackupCommand))
+        return describeMaintenance(context, call);
+    if (call.answeredNs != context.event.atNs || call.index != 0 || !isFromOtherProgram(call) ||
+        !isPausedAt(context.history, context.event.atNs))
         return std::nullopt;
-    const ClientStatus client = unnamedClient(context.state, call->second);
-    const Operation& operation = client.operation;
+    const ClientStatus client = unnamedClient(context.state, call);
     if (isMemberChange(operation.kind) && client.phase == ClientPhase::timedOut)
         if (const auto wait = writeWait(context, client); wait && wait->isLost)
             return context.caption(RAFTARIUM_TEXT("Caption",
@@ -316,9 +316,8 @@ MaybeCaption describe(const Context& context, const ClientRequest& request) {
     if (client.verb != ClientVerb::read) return std::nullopt;
     if (client.isUnanswered()) {
         const auto isRetry = [&call](const auto& other) {
-            return other.second.receivedNs >= call->second.answeredNs &&
-                   other.second.receivedNs - call->second.answeredNs < kBurstNs &&
-                   *other.second.operation == *call->second.operation;
+            const TimeNs delayNs = other.second.receivedNs - call.answeredNs;
+            return delayNs >= 0 && delayNs < kBurstNs && *other.second.operation == *call.operation;
         };
         if (std::ranges::none_of(context.state.calls, isRetry)) return describeRead(context, client);
         return withNote(describeRead(context, client),

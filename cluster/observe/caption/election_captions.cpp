@@ -195,7 +195,7 @@ MaybeCaption describeFollower(const Context& context, const RoleChanged& change)
 MaybeCaption withStaleLeader(const Context& context, MaybeCaption caption) {
     if (!caption || !context.stepping) return caption;
     for (const auto& [id, node] : context.state.nodes)
-        if (isRunning(&node) && !node.left && node.role == Role::leader && node.term < context.node()->term)
+        if (isLeader(&node) && !node.left && node.term < context.node()->term)
             return withNote(std::move(caption),
                             RAFTARIUM_TEXT("Caption", "{0} does not know yet, and still acts as leader of term {1}"),
                             {node.name, node.term});
@@ -318,15 +318,14 @@ bool isEndlessPreVote(const Context& context) {
 }
 
 MaybeCaption describe(const Context& context, const RoleChanged& change) {
+    const bool campaigns = change.role == Role::preCandidate || change.role == Role::candidate;
     if (const NodeState* const node = context.node();
-        isRunning(node) && node->left && node->role == change.role &&
-        (change.role == Role::preCandidate || change.role == Role::candidate))
+        campaigns && isRunning(node) && node->left && node->role == change.role)
         return context.caption(RAFTARIUM_TEXT("Caption",
                                               "{0} has not learned of its removal, so it still requests votes. A "
                                               "member rejects its messages only after applying the removal"),
                                {context.self()});
-    if (change.role == Role::preCandidate || change.role == Role::candidate)
-        if (MaybeCaption stuck = describeOldQuorum(context, change)) return stuck;
+    if (MaybeCaption stuck = campaigns ? describeOldQuorum(context, change) : std::nullopt) return stuck;
     MaybeCaption caption;
     if (change.role == Role::preCandidate)
         caption = describePreCandidate(context, change);

@@ -36,12 +36,9 @@ std::vector<LinkFaults> reportedLinks(const ClusterState& state) {
     const std::vector<NodeId> ids = memberIds(state);
     std::vector<LinkFaults> links;
     for (const NodeId from : ids)
-        for (const NodeId to : ids) {
-            if (from == to || (!isRunning(state.node(from)) && !isRunning(state.node(to)))) continue;
-            LinkFaults& link = links.emplace_back(faultsOf(state, from, to));
-            link.from = from;
-            link.to = to;
-        }
+        for (const NodeId to : ids)
+            if (from != to && (isRunning(state.node(from)) || isRunning(state.node(to))))
+                links.push_back(faultsOf(state, from, to));
     return links;
 }
 
@@ -347,10 +344,7 @@ MaybeCaption describe(const Context& context, const ProcessChanged& process) {
     }
     for (const auto& [id, node] : nodes) {
         const LogEntry& lost = node.overwritten;
-        const auto stillHasIt = [&lost](const auto& entry) {
-            const LogEntry* const kept = entry.second.log.find(lost.index);
-            return kept != nullptr && kept->term == lost.term;
-        };
+        const auto stillHasIt = [&lost](const auto& other) { return other.second.log.termAt(lost.index) == lost.term; };
         const bool isOfThisFailure = node.lostUnsynced && context.event.atNs - node.overwrittenNs < 1'000'000'000;
         if (isOfThisFailure && std::ranges::none_of(nodes, stillHasIt))
             return context.caption(

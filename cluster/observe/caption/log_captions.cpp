@@ -86,29 +86,7 @@ Replication replicationOf(const ClusterState& state, const NodeState& leader, co
     return replication;
 }
 
-// etcd's check counts connected voters. A cut link drops messages here, but keeps its connection.
-bool passedOnlyDespiteCuts(const ClusterState& state, const NodeState& leader, const Operation& change) {
-    const std::vector<NodeId>& voters = state.configuration.voters;
-    const auto isConnected = [&](NodeId id) {
-        return isRunning(state.node(id)) && !isCut(state, leader.id, id) && !isCut(state, id, leader.id);
-    };
-    const auto connected = static_cast<std::size_t>(std::ranges::count_if(voters, isConnected));
-    if (std::ranges::none_of(voters, [&](NodeId id) { return isRunning(state.node(id)) && !isConnected(id); }))
-        return false;
-    if (change.kind == OperationKind::removeMember)
-        return std::ranges::count(voters, change.member) > 0 && isConnected(change.member) &&
-               connected < (voters.size() - 1) / 2 + 2;
-    return (change.kind == OperationKind::addMember || change.kind == OperationKind::addLearner) &&
-           connected < (voters.size() + 1) / 2 + 1;
-}
-
 MaybeCaption describeMemberChange(const Context& context, const NodeState& leader, const LogEntry& entry) {
-    if (passedOnlyDespiteCuts(context.state, leader, *entry.operation))
-        return context.caption(
-            RAFTARIUM_TEXT("Caption",
-                           "{0} appends a membership change as entry {1}, because a cut link still counts as connected "
-                           "here"),
-            {leader.name, entry.index}, entry.index);
     const CaptionFact caption =
         context.caption(RAFTARIUM_TEXT("Caption",
                                        "{0} appends a membership change as entry {1}. It takes effect after it is "
@@ -223,8 +201,8 @@ MaybeCaption describeNewestWrite(const Context& context, std::uint64_t lastIndex
     const LogEntry* const last = node->log.find(lastIndex);
     const LogEntry& entry = last != nullptr && isNotable(*last) ? *last : *writes.front();
     for (const auto& [id, leader] : context.state.nodes)
-        if (isRunning(&leader) && leader.role == Role::leader && leader.term == entry.term &&
-            leader.term >= node->term && hasEntry(leader, entry) && leader.log.commitIndex < entry.index)
+        if (isLeader(&leader) && leader.term == entry.term && leader.term >= node->term && hasEntry(leader, entry) &&
+            leader.log.commitIndex < entry.index)
             return withKind(isNotable(entry) ? CaptionKind::routine : CaptionKind::aftermath,
                             describeWaiting(context, leader, entry));
     const NodeState* const leader = context.state.node(leadershipOf(context.state).leader);
@@ -291,17 +269,15 @@ MaybeCaption describeCaughtUp(const Context& context, const NodeState& leader, c
                            {peer->name, leader.name, leader.log.commitIndex});
 }
 
-// Returns the follower whose response has committed the entry, if its first acknowledgment was lost.
-std::optional<NodeId> senderOfLostAcknowledgment(const Context& context, const LogEntry& entry) {
-    const NodeId sender = context.event.cause.message().sender;
+// Returns whether an earlier acknowledgment was lost from the follower whose response has committed the entry.
+bool wasAcknowledgmentLost(const Context& context, const NodeState& leader, const LogEntry& entry) {
     const auto isLost = [&](const Event& event) {
         const Message& lost = std::get<MessageDropped>(event.kind).message;
-        return lost.kind == MessageKind::appendAck && lost.term == context.node()->term && lost.index >= entry.index &&
-               lost.from == sender;
+        return lost.kind == MessageKind::appendAck && lost.term == leader.term && lost.index >= entry.index &&
+               lost.from == context.event.cause.message().sender;
     };
-    if (!latest(context.history, context.event.atNs, kindSet<MessageDropped>(), isLost, kMaxEventsVisited / 10))
-        return std::nullopt;
-    return sender;
+    return latest(context.history, context.event.atNs, kindSet<MessageDropped>(), isLost, kMaxEventsVisited / 10)
+        .has_value();
 }
 
 // Entries that change no key are news only if somebody has delivered them by hand.
@@ -331,26 +307,25 @@ MaybeCaption describeFinalLoss(const Context& context, const NodeState& leader, 
 
 // Returns why applying a committed entry has failed, once a node has responded.
 std::optional<base::Text> failureOf(const ClusterState& state, const LogEntry& entry) {
-    using enum base::ApiError;
-    constexpr std::pair<base::ApiError, base::TextTemplate> kReasons[] = {
-        {leaseNotFound,
-         RAFTARIUM_TEXT("Caption", "Applying it changes nothing on any node, because its lease does not exist")},
-        {compacted,
-         RAFTARIUM_TEXT("Caption",
-                        "Applying it changes nothing on any node, because its revision is already compacted")},
-        {futureRevision,
-         RAFTARIUM_TEXT("Caption",
-                        "Applying it changes nothing on any node, because the store has not reached its revision")}};
     const auto call = state.calls.find(entry.requestId);
-    if (call == state.calls.end()) return std::nullopt;
+    if (call == state.calls.end() || call->second.error.empty()) return std::nullopt;
     const auto reportsItself = [&entry](const ClientStatus& client) {
         return client.verb == ClientVerb::write && client.findings.requestId == entry.requestId;
     };
     if (call->second.error == telemetry::kCompareFailed && std::ranges::none_of(state.clients, reportsItself))
         return failedConditionText(*entry.operation);
-    for (const auto& [error, reason] : kReasons)
-        if (call->second.error.find(base::apiErrorText(error)) != std::string::npos) return base::Text{reason, {}};
-    return std::nullopt;
+    using enum base::ApiError;
+    const base::ApiError error = base::apiErrorNamed(call->second.error);
+    if (error != leaseNotFound && error != compacted && error != futureRevision) return std::nullopt;
+    return base::Text{
+        error == leaseNotFound
+            ? RAFTARIUM_TEXT("Caption", "Applying it changes nothing on any node, because its lease does not exist")
+        : error == compacted
+            ? RAFTARIUM_TEXT("Caption",
+                             "Applying it changes nothing on any node, because its revision is already compacted")
+            : RAFTARIUM_TEXT("Caption",
+                             "Applying it changes nothing on any node, because the store has not reached its revision"),
+        {}};
 }
 
 bool hasChangedNothing(const Context& context, const NodeState& node, const LogEntry& entry) {
@@ -452,11 +427,10 @@ MaybeCaption describe(const Context& context, const CommitAdvanced& commit) {
     // Only the leader of a term can commit that term's entries. Followers learn of the same commit later.
     if (node->role != Role::leader || node->term != last->term)
         return withKind(CaptionKind::aftermath, describeCommitNotice(context, *node, *writes.front()));
-    const auto named = std::ranges::find_if(writes, [&context](const LogEntry* entry) {
-        return std::ranges::any_of(context.state.clients, [entry](const ClientStatus& client) {
-            return client.findings.entryIndex == entry->index && client.findings.entryTerm == entry->term;
-        });
-    });
+    const auto isEntryOf = [](const LogEntry* write, const ClientStatus& client) {
+        return client.findings.entryIndex == write->index && client.findings.entryTerm == write->term;
+    };
+    const auto named = std::ranges::find_first_of(writes, context.state.clients, isEntryOf);
     const LogEntry& entry = **(named == writes.end() ? writes.begin() : named);
     base::TextTemplate pattern = RAFTARIUM_TEXT("Caption", "{0} commits {1} (entry {2})");
     if (entry.term < node->term)  // a majority's copies are not enough for it (figure 8 of the Raft paper)
@@ -466,35 +440,31 @@ MaybeCaption describe(const Context& context, const CommitAdvanced& commit) {
         pattern = RAFTARIUM_TEXT("Caption", "{0} commits several writes at once, including {1} (entry {2})");
     else if (isOnMajorityOfDisks(context.state, entry))
         pattern = RAFTARIUM_TEXT("Caption", "{0} commits {1} (entry {2}), which a majority has stored");
-    MaybeCaption caption =
-        context.caption(pattern, {context.self(), writeText(*entry.operation), entry.index}, entry.index);
+    const Operation& operation = *entry.operation;
+    CaptionFact fact = context.caption(pattern, {context.self(), writeText(operation), entry.index}, entry.index);
+    std::vector<base::Text>& notes = fact.sentences;
     if (const auto failure = failureOf(context.state, entry))
-        caption = withNote(caption, failure->pattern, failure->values);
+        notes.push_back(*failure);
     else if (context.stepping && writes.size() == 1 && hasChangedNothing(context, *node, entry))
-        caption = withNote(caption, RAFTARIUM_TEXT("Caption", "It changes no key, so the revision stays at {0}"),
-                           {node->revision});
-    else if (context.stepping && entry.operation->transaction->compareCount > 0)
-        caption = withNote(
-            caption,
-            RAFTARIUM_TEXT("Caption", "Its condition is checked only when it is applied, after all earlier entries"));
-    if (context.stepping && entry.operation->kind == OperationKind::put &&
-        node->leases.contains(entry.operation->lease))
-        caption = withNote(
-            caption, RAFTARIUM_TEXT("Caption", "The key belongs to lease {0} alone, which the put does not renew"),
-            {base::hexId(static_cast<std::uint64_t>(entry.operation->lease))});
+        notes.push_back(
+            {RAFTARIUM_TEXT("Caption", "It changes no key, so the revision stays at {0}"), {node->revision}});
+    else if (context.stepping && operation.transaction->compareCount > 0)
+        notes.push_back(
+            {RAFTARIUM_TEXT("Caption", "Its condition is checked only when it is applied, after all earlier entries"),
+             {}});
+    if (context.stepping && operation.kind == OperationKind::put && node->leases.contains(operation.lease))
+        notes.push_back({RAFTARIUM_TEXT("Caption", "The key belongs to lease {0} alone, which the put does not renew"),
+                         {base::hexId(static_cast<std::uint64_t>(operation.lease))}});
     for (const ClientStatus& client : context.state.clients)
-        if (context.stepping && client.phase == ClientPhase::timedOut && client.findings.entryIndex == entry.index &&
-            client.findings.entryTerm == entry.term)
-            caption = withNote(caption,
-                               RAFTARIUM_TEXT("Caption", "{0} has timed out, but a timeout does not cancel a proposal"),
-                               {client.name});
-    if (const auto sender = senderOfLostAcknowledgment(context, entry))
-        caption = withNote(
-            caption,
-            RAFTARIUM_TEXT("Caption",
-                           "{0}'s acknowledgment was lost, but its response to a later append covers the entry"),
-            {context.state.nameOf(*sender)});
-    return withKind(isNotable(entry) ? CaptionKind::commit : CaptionKind::progress, caption);
+        if (context.stepping && client.phase == ClientPhase::timedOut && isEntryOf(&entry, client))
+            notes.push_back({RAFTARIUM_TEXT("Caption", "{0} has timed out, but a timeout does not cancel a proposal"),
+                             {client.name}});
+    if (wasAcknowledgmentLost(context, *node, entry))
+        notes.push_back(
+            {RAFTARIUM_TEXT("Caption",
+                            "{0}'s acknowledgment was lost, but its response to a later append covers the entry"),
+             {context.state.nameOf(context.event.cause.message().sender)}});
+    return withKind(isNotable(entry) ? CaptionKind::commit : CaptionKind::progress, fact);
 }
 
 MaybeCaption describe(const Context& context, const LogTruncated& truncated) {

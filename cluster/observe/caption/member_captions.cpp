@@ -7,7 +7,6 @@
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/availability.h"
 #include "cluster/observe/caption/caption_parts.h"
-#include "cluster/observe/feed/sentences.h"
 
 #include <algorithm>
 
@@ -16,17 +15,15 @@ namespace raftarium::observe::captions {
 MaybeCaption describeRefusedChange(const Context& context, OperationKind change, NodeId member,
                                    const std::string& error) {
     using enum base::ApiError;
-    const auto is = [&error](base::ApiError known) {
-        return error.find(base::apiErrorText(known)) != std::string::npos;
-    };
-    if (is(unhealthy) || is(memberNotEnoughStarted) || is(learnerNotReady)) {
+    const base::ApiError refusal = base::apiErrorNamed(error);
+    if (refusal == unhealthy || refusal == memberNotEnoughStarted || refusal == learnerNotReady) {
         if (change == OperationKind::removeMember && context.state.configuration.voters == std::vector{member})
             return context.caption(
                 RAFTARIUM_TEXT("Caption", "{0} is not removed, because a cluster needs at least one voter"),
                 {context.state.nameOf(member)});
         if (const auto reason = whyRefused(context.state, change, member)) return context.caption(*reason);
         return context.caption(
-            is(learnerNotReady)
+            refusal == learnerNotReady
                 ? RAFTARIUM_TEXT(
                       "Caption",
                       "The promotion was rejected, because the learner had less than 90% of the leader's log")
@@ -34,7 +31,7 @@ MaybeCaption describeRefusedChange(const Context& context, OperationKind change,
                                  "The membership change was rejected, because too few voters had been connected for 5 "
                                  "s to form the new quorum"));
     }
-    if (is(tooManyLearners)) {
+    if (refusal == tooManyLearners) {
         const std::size_t learners = context.state.configuration.learners.size();
         if (learners == 0) return std::nullopt;
         return context.caption(
@@ -43,10 +40,10 @@ MaybeCaption describeRefusedChange(const Context& context, OperationKind change,
                            "overloaded with replication. Promote or remove a learner first"),
             {learners});
     }
-    if (is(noLeader))
+    if (refusal == noLeader)
         return context.caption(
             RAFTARIUM_TEXT("Caption", "The membership change was rejected, because there was no leader"));
-    if (is(proposalDropped))
+    if (error.ends_with(base::apiErrorText(proposalDropped)))  // a client puts its endpoint before this text
         return context.caption(
             RAFTARIUM_TEXT("Caption", "The membership change was dropped, because no leader could append it"));
     if (phaseAfterError(error) != ClientPhase::timedOut) return std::nullopt;
@@ -110,17 +107,18 @@ MaybeCaption describe(const Context& context, const ConfigurationChanged& change
     };
     const Configuration& now = change.configuration;
     const bool isCurrent = now.voters == state.configuration.voters && now.learners == state.configuration.learners;
-    if (!isCurrent) return std::nullopt;
-    if (const NodeState* const node = context.node();
-        context.stepping && isRunning(node) && node->id != state.leader && std::ranges::count(now.voters, node->id) > 0)
-        if (const LogEntry* const entry = node->log.find(change.index);
-            entry != nullptr && entry->term > 1 && isMemberChange(entry->operation->kind) &&
-            entry->operation->kind != OperationKind::addLearner)
-            return context.caption(CaptionKind::progress,
-                                   RAFTARIUM_TEXT("Caption",
-                                                  "{0} applies the membership change, and only now uses the new "
-                                                  "members and their quorum, {1} of {2}"),
-                                   {node->name, now.voters.size() / 2 + 1, now.voters.size()});
+    const NodeState* const node = context.node();
+    if (!isCurrent || node == nullptr) return std::nullopt;
+    const LogEntry* const entry = node->log.find(change.index);
+    const bool addsLearner = entry != nullptr && entry->operation->kind == OperationKind::addLearner;
+    if (context.stepping && isRunning(node) && node->id != state.leader &&
+        std::ranges::count(now.voters, node->id) > 0 && entry != nullptr && entry->term > 1 && isMemberEntry(*entry) &&
+        !addsLearner)
+        return context.caption(CaptionKind::progress,
+                               RAFTARIUM_TEXT("Caption",
+                                              "{0} applies the membership change, and only now uses the new "
+                                              "members and their quorum, {1} of {2}"),
+                               {node->name, now.voters.size() / 2 + 1, now.voters.size()});
     if (const auto unnamed = std::ranges::find_if_not(now.members, isNamed); unnamed != now.members.end()) {
         if (context.event.node != state.leader || std::ranges::count(now.voters, unnamed->id) == 0 ||
             !context.sentence(0))
@@ -134,7 +132,7 @@ MaybeCaption describe(const Context& context, const ConfigurationChanged& change
         now.voters, [&state](NodeId id) { return isRunning(state.node(id)) && state.node(id)->known; });
     const auto spare = up - (std::ssize(now.voters) / 2 + 1);
     if (!caption || !context.stepping || std::ssize(votersInReach(state, state.leader)) != up || spare < 0 ||
-        caption->sentences.front().pattern == templateOf(Say::joinedLearning))
+        addsLearner)
         return caption;
     return withNote(
         caption,

@@ -36,10 +36,8 @@ MaybeCaption describeOldTerm(const Context& context, const NodeState& node, cons
     if (node.term != v[2] || arrivals.empty()) return std::nullopt;
     // Some of these responses are late in every election, whose result matters more.
     using enum MessageKind;
-    if (const MessageKind kind = arrivals.front().kind;
-        kind == heartbeatAck || kind == voteGranted || kind == voteRefused)
-        return std::nullopt;
     const Message& message = arrivals.front();
+    if (message.kind == heartbeatAck || message.kind == voteGranted || message.kind == voteRefused) return std::nullopt;
     const std::vector<base::TextValue> values{context.self(), context.state.nameOf(v[0]), nameOf(message), v[1], v[2]};
     const bool isFromLeader = message.kind == append || message.kind == heartbeat;
     if (isFromLeader && (node.pace.preVote || node.pace.checkQuorum))
@@ -173,8 +171,7 @@ MaybeCaption describeLeadersRule(const Context& context, const NodeState& leader
                 RAFTARIUM_TEXT(
                     "Caption",
                     "{0} rejects a membership change, because it has not applied entry {1} yet. It appends a no-op "
-                    "instead, "
-                    "and Raft has no message to report that, so the request times out and must be sent again"),
+                    "instead, and Raft has no message to report that, so the request times out and must be sent again"),
                 {self, v[0]}, v[0]);
         case Rule::successorHasAll: {
             const auto progress = std::ranges::find(leader.progress, v[0], &Progress::peer);

@@ -13,9 +13,10 @@ bool isInput(const Event& event) {
     if (const auto* const client = std::get_if<Shared<ClientStatus>>(&event.kind))
         return (*client)->changedNs == (*client)->sentNs;
     const auto* const action = std::get_if<ActionTaken>(&event.kind);
-    if (action == nullptr || withdrawsAction(*action) || isAction(*action, ActionKind::compareStores)) return false;
+    if (action == nullptr || withdrawsAction(*action)) return false;
     // These wait for the cluster, and are recorded when they have ended.
-    return !isAction(*action, ActionKind::transferLeadership) && !isAction(*action, ActionKind::compact);
+    const ActionKind kind = actionKindOf(*action);
+    return kind != ActionKind::compareStores && kind != ActionKind::transferLeadership && kind != ActionKind::compact;
 }
 
 bool isOtherProgramsInput(const ClusterState& state, const Event& event) {
@@ -76,7 +77,7 @@ std::optional<StepInProgress> stepAt(const History& history, TimeNs nowNs) {
                           if (change == nullptr) {
                               if (deliveryNs || !isInput(event)) return true;
                               const auto* const action = std::get_if<ActionTaken>(&event.kind);
-                              if (action != nullptr && isAction(*action, ActionKind::resolveHeld) && isOfThisFrame)
+                              if (action != nullptr && isOfThisFrame && isAction(*action, ActionKind::resolveHeld))
                                   deliveryNs = event.atNs;
                               return deliveryNs.has_value();
                           }

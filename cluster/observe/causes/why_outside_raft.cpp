@@ -94,8 +94,7 @@ private:
     }
 
     void addCausesOf(const Shared<ClientStatus>& client) {
-        if (client->phase == ClientPhase::rejected &&
-            client->error.find(base::apiErrorText(base::ApiError::compacted)) != std::string::npos)
+        if (client->phase == ClientPhase::rejected && base::apiErrorNamed(client->error) == base::ApiError::compacted)
             return addLatest<Compacted>(client->node, [](const Compacted& compacted) { return !compacted.finished; });
         if (client->isUnanswered()) addSilentVoters(client->node);
         if (client->phase != ClientPhase::answered) {
@@ -157,7 +156,7 @@ private:
     void addCausesOf(const AlarmChanged& change) {
         if (change.active)
             addLatest<ClientRequest>(change.alarm.member, [](const ClientRequest& request) {
-                return request.error.find(base::apiErrorText(base::ApiError::noSpace)) != std::string::npos;
+                return base::apiErrorNamed(request.error) == base::ApiError::noSpace;
             });
         addLatest<CommitAdvanced>(m_event.node, [](const CommitAdvanced&) { return true; });
     }

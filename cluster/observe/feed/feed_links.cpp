@@ -95,13 +95,11 @@ private:
         if (groups.size() < 2 || std::any_of(groups.begin(), groups.end(), cutsInside)) return false;
         std::string sides;
         for (const auto& group : groups) sides += (sides.empty() ? "" : " | ") + namesOf(m_state, group);
-        const bool differs = std::any_of(m_now.begin(), m_now.end(), [this](const auto& link) {
-            return link.second.cut && !of(m_then, link.first.first, link.first.second).cut;
-        });
-        const bool fewer = std::any_of(m_then.begin(), m_then.end(), [this](const auto& link) {
-            return link.second.cut && !isCut(link.first.first, link.first.second);
-        });
-        if (differs || fewer) m_lines.push_back(say(Say::divided, {sides}, 2));
+        const auto hasChanged = [this](const auto& link) {
+            return of(m_then, link.first.first, link.first.second).cut != isCut(link.first.first, link.first.second);
+        };
+        if (std::ranges::any_of(m_now, hasChanged) || std::ranges::any_of(m_then, hasChanged))
+            m_lines.push_back(say(Say::divided, {sides}, 2));
         return true;
     }
 
@@ -148,22 +146,15 @@ private:
                 if (now != value(of(m_then, a, b))) changed.emplace_back(a, b);
             }
         if (changed.empty() || (values.size() == 1 && onlyJoined(changed, value, *values.begin()))) return;
-        if (values.size() == 1 && *values.begin() > 0 && m_members.size() > 2) {
-            if (written)
-                m_lines.push_back(say(all, {written(*values.begin())}, 1));
-            else
-                m_lines.push_back(say(all, {}, 1));
-            return;
-        }
+        const auto add = [&](Say what, std::initializer_list<base::TextValue> names, double now) {
+            m_lines.push_back(say(what, names, 1));
+            if (written && now > 0) m_lines.back().text.values.emplace_back(written(now));
+        };
+        if (values.size() == 1 && *values.begin() > 0 && m_members.size() > 2) return add(all, {}, *values.begin());
         for (const auto& [from, to] : changed) {
             m_changed.insert({from, to});
             const double now = value(of(m_now, from, to));
-            if (now <= 0)
-                m_lines.push_back(say(Say::linkWorks, {name(from), name(to)}, 1));
-            else if (written)
-                m_lines.push_back(say(one, {name(from), name(to), written(now)}, 1));
-            else
-                m_lines.push_back(say(one, {name(from), name(to)}, 1));
+            add(now > 0 ? one : Say::linkWorks, {name(from), name(to)}, now);
         }
     }
 

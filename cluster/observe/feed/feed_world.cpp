@@ -2,7 +2,6 @@
 // SPDX-FileCopyrightText: The Raftarium authors
 
 // Processes, links, lost messages, leases, watchers and clients.
-#include "cluster/common/base/byte_text.h"
 #include "cluster/common/base/coding.h"
 #include "cluster/common/base/lease_id.h"
 #include "cluster/common/telemetry/app_watch.h"
@@ -25,7 +24,6 @@ namespace {
 
 constexpr TimeNs kTickMax = 60'000'000'000;  // more than the control service allows
 constexpr TimeNs kTicksMax = 100'000;
-constexpr std::size_t kKeyMax = 48;
 constexpr int kSigKill = 9;
 
 const char* alarmName(AlarmType type) {
@@ -46,13 +44,6 @@ bool worthALine(MessageKind kind) {
         default:
             return true;
     }
-}
-
-// As in the text of requests (wire/request_text.h): a, a..b, and a.. for all keys from a on.
-std::string keysOf(const Watcher& watcher) {
-    const std::string key = base::byteTextEnds(watcher.key, kKeyMax);
-    if (watcher.rangeEnd.empty()) return key;
-    return key + ".." + (watcher.rangeEnd == std::string(1, '\0') ? "" : base::byteTextEnds(watcher.rangeEnd, kKeyMax));
 }
 
 // All members apply the same entries; one of them is enough for a line.
@@ -279,15 +270,15 @@ MaybeLine sayPart(const Event& event, const ClusterState& before, const AlarmCha
 
 MaybeLine sayPart(const Event& event, const ClusterState& before, const WatcherMoved& moved) {
     if (telemetry::isAppWatch(moved.watcher.id)) return std::nullopt;  // it only reads for the app
-    Watcher watcher = moved.watcher;
-    if (const NodeState* was = before.node(event.node); was && watcher.key.empty()) {
-        const auto it = was->watchers.find({watcher.stream, watcher.id});
-        if (it != was->watchers.end()) {
-            watcher.key = it->second.key;
-            watcher.rangeEnd = it->second.rangeEnd;
-        }
-    }
-    const std::string self = before.nameOf(event.node), keys = keysOf(watcher), at = text(watcher.nextRevision);
+    const Watcher& watcher = moved.watcher;
+    const Watcher* keyed = &watcher;
+    if (const NodeState* was = before.node(event.node); was && watcher.key.empty())
+        if (const auto it = was->watchers.find({watcher.stream, watcher.id}); it != was->watchers.end())
+            keyed = &it->second;
+    BasicOperation range;
+    range.key = keyed->key;
+    range.rangeEnd = keyed->rangeEnd;
+    const std::string self = before.nameOf(event.node), keys = keyRangeText(range), at = text(watcher.nextRevision);
     switch (watcher.group) {
         case WatcherGroup::none: {
             FeedLine line = feedLine(event, Say::watcherGone, {self, keys, textOf(moved.cause)});

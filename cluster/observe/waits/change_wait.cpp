@@ -116,17 +116,17 @@ std::vector<Event> unfinishedRequests(const Frame& frame, std::optional<EndedCha
             if (process->state == ProcessState::stopped && lastEnded && lastEnded->removed == event.node)
                 lastEnded->atNs = event.atNs;
             continue;
-        } else if (actionOf(event).outcome == ActionOutcome::failed && changesMembers(actionOf(event))) {
-            lastEnded = {requestText(frame.state, event), event.atNs, actionOf(event).error};
-            if (!withdrawsAction(actionOf(event))) continue;
+        } else if (const ActionTaken& action = actionOf(event); !changesMembers(action)) {
+            continue;
+        } else if (action.outcome == ActionOutcome::failed) {
+            lastEnded = {requestText(frame.state, event), event.atNs, action.error};
+            if (!withdrawsAction(action)) continue;
             if (!queue.empty())
                 std::erase_if(queue, [atNs = queue.front().atNs](const Event& one) { return one.atNs == atNs; });
-        } else if (const ActionTaken& action = actionOf(event);
-                   changesMembers(action) && action.outcome == ActionOutcome::done &&
-                   (event.node != 0 || isAction(action, ActionKind::addNode))) {
-            queue.insert(queue.end(), isAction(action, ActionKind::wipeNode) ? 2 : 1, event);
         } else {
-            continue;
+            const ActionKind kind = actionKindOf(action);
+            if (action.outcome != ActionOutcome::done || (event.node == 0 && kind != ActionKind::addNode)) continue;
+            queue.insert(queue.end(), kind == ActionKind::wipeNode ? 2 : 1, event);
         }
         progressNs = event.atNs;
     }
@@ -134,12 +134,12 @@ std::vector<Event> unfinishedRequests(const Frame& frame, std::optional<EndedCha
     // Unless the cluster is rewindable, a request is recorded only after it has ended.
     const auto hasEnded = [&](const Event& request) {
         if (frame.nowNs - progressNs > kMaxWaitNs) return true;
-        if (isAction(actionOf(request), ActionKind::promoteNode))
+        const ActionKind kind = actionKindOf(actionOf(request));
+        if (kind == ActionKind::promoteNode)
             return std::ranges::count(frame.state.configuration.learners, request.node) == 0;
-        if (isAction(actionOf(request), ActionKind::removeNode)) return !frame.state.isMember(request.node);
+        if (kind == ActionKind::removeNode) return !frame.state.isMember(request.node);
         const std::string name = frame.state.nameOf(request.node);
-        return isAction(actionOf(request), ActionKind::wipeNode) &&
-               std::ranges::any_of(frame.state.nodes, [&](const auto& other) {
+        return kind == ActionKind::wipeNode && std::ranges::any_of(frame.state.nodes, [&](const auto& other) {
                    return other.first != request.node && !other.second.left && other.second.name == name;
                });
     };
@@ -190,8 +190,8 @@ Changes changesAt(const Frame& frame) {
     using namespace change_wait;
     const NodeState* leader = frame.state.node(leadershipOf(frame.state).leader);
     if (!captions::isLeader(leader)) leader = nullptr;
-    std::vector<PendingChange> changes;
-    std::optional<EndedChange> lastEnded;
+    Changes all;
+    auto& [changes, lastEnded] = all;
     for (const Event& event : unfinishedRequests(frame, lastEnded)) {
         const base::Text request = requestText(frame.state, event);
         if (changes.empty())
@@ -220,7 +220,6 @@ Changes changesAt(const Frame& frame) {
                                 ? uncommittedChange(*leader)
                                 : std::nullopt)
         changes.push_back({{RAFTARIUM_TEXT("Caption", "change the members"), {}}, {{}, *reason}});
-    Changes all{std::move(changes), std::move(lastEnded)};
     for (const auto& [id, node] : frame.state.nodes) addTransfer(frame, node, all);
     return all;
 }
@@ -260,7 +259,7 @@ std::optional<base::Text> whyRefused(const ClusterState& state, OperationKind ch
         : up > voters.size() / 2            ? RAFTARIUM_TEXT("Caption", "Restart or remove a stopped voter first")
                                             : RAFTARIUM_TEXT("Caption", "Restart the stopped voters first"),
         {}};
-    return base::Text{RAFTARIUM_TEXT("Stores", "{0}. {1}"), {reason, note}};
+    return base::Text{captions::kTwoSentences, {reason, note}};
 }
 
 }  // namespace raftarium::observe

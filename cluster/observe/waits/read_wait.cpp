@@ -3,11 +3,9 @@
 
 // This file follows a linearizable read through its ReadIndex round (section 6.4 of the Raft thesis).
 
-#include "cluster/common/telemetry/operation_text.h"
 #include "cluster/observe/caption/caption_parts.h"
 #include "cluster/observe/caption/user_inputs.h"
 #include "cluster/observe/feed/message_names.h"
-#include "cluster/observe/keys_text.h"
 #include "cluster/observe/waits/waits.h"
 
 #include <algorithm>
@@ -81,11 +79,8 @@ private:
             index = one.index;
             return enter(Stage::known, event);
         }
-        if (stage == Stage::confirming && m_confirmations.contains(one.key) && one.from != leader &&
-            counted.insert(one.from).second)
-            sinceNs = event.atNs;
-        if (stage == Stage::confirming && m_confirmations.contains(one.key) && one.from == leader &&
-            replied.insert(one.to).second && counted.empty())
+        if (stage != Stage::confirming || !m_confirmations.contains(one.key)) return;
+        if (one.from == leader ? replied.insert(one.to).second && counted.empty() : counted.insert(one.from).second)
             sinceNs = event.atNs;
     }
 
@@ -237,7 +232,7 @@ std::optional<Wait> readWait(const Frame& frame, const ClientStatus& client) {
         round.index};
     if (node.disk.syncDelayNs > 0 && node.log.durableIndex < round.index && node.log.commitIndex >= round.index)
         wait.sentence = {
-            RAFTARIUM_TEXT("Stores", "{0}. {1}"),
+            captions::kTwoSentences,
             {wait.sentence,
              base::Text{RAFTARIUM_TEXT("Caption", "Its disk delays that, because it applies only durable entries"),
                         {}}}};
