@@ -55,7 +55,7 @@ void WatchSet::cancel(const std::string& name) {
 }
 
 base::Result<ClientResponse> WatchSet::control(const requests::ControlWatch& request, std::int64_t timeoutMs) {
-    using Command = requests::ControlWatch::Command;
+    using WatchCommand = requests::ControlWatch::Command;
     std::shared_ptr<Watch> watch;
     {
         const std::lock_guard lock(m_mutex);
@@ -64,7 +64,7 @@ base::Result<ClientResponse> WatchSet::control(const requests::ControlWatch& req
             return base::Error{base::Errc::notFound, "there is no watch named \"" + request.name + "\""};
         watch = found->second;
     }
-    if (request.command == Command::await) {
+    if (request.command == WatchCommand::await) {
         std::unique_lock lock(watch->mutex);
         if (watch->changed.wait_for(lock, std::chrono::milliseconds(timeoutMs),
                                     [&] { return watch->events >= request.count; }))
@@ -73,10 +73,10 @@ base::Result<ClientResponse> WatchSet::control(const requests::ControlWatch& req
                                                     std::to_string(watch->events) + " events instead of " +
                                                     std::to_string(request.count)};
     }
-    if (request.command == Command::cancel)
+    if (request.command == WatchCommand::cancel)
         cancel(request.name);
     else
-        watch->handle->setPaused(request.command == Command::hold);
+        watch->handle->setPaused(request.command == WatchCommand::hold);
     return ClientResponse{};
 }
 

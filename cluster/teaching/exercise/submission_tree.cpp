@@ -3,6 +3,7 @@
 
 #include "cluster/teaching/exercise/submission_tree.h"
 
+#include "cluster/common/archive/file_name.h"
 #include "cluster/common/archive/file_use.h"
 #include "cluster/common/archive/zip_reader.h"
 #include "cluster/common/base/catalog.h"
