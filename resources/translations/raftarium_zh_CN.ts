@@ -8083,10 +8083,6 @@
         <translation>{0} 在条目&#xa0;{1}&#xa0;处创建了快照</translation>
     </message>
     <message>
-        <source>The voters are now {0}</source>
-        <translation>现在的投票成员是 {0}</translation>
-    </message>
-    <message>
         <source>{0} starts</source>
         <translation>{0} 启动</translation>
     </message>

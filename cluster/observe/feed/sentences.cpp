@@ -99,7 +99,6 @@ constexpr std::array kSentences = {
         Say::snapshotInstalled,
         RAFTARIUM_TEXT("Feed", "{0} installed a snapshot taken at entry {1}, which replaces its log and its store")},
 
-    Sentence{Say::votersNow, RAFTARIUM_TEXT("Feed", "The voters are now {0}")},
     Sentence{Say::joined, RAFTARIUM_TEXT("Feed", "{0} joins; the voters are now {1}, so the quorum is {2}")},
     Sentence{Say::joinedLearning,
              RAFTARIUM_TEXT(

@@ -48,7 +48,6 @@ enum class Say : std::uint8_t {
     snapshotSending,
     snapshotFailed,
     snapshotInstalled,
-    votersNow,
     joined,
     joinedLearning,
     promoted,
