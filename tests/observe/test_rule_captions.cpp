@@ -355,8 +355,9 @@ private slots:
         QVERIFY(copy.sender == "n1" && copy.counter == 42 && copy.incarnation == 7);
         QVERIFY(decode(R"({"action":"addNode","learner":true})").addsLearner);
         QVERIFY(decode(R"({"action":"holdLink","from":"*","to":"timers"})").targetsTimers);
-        const RecordedAction put =
-            decode(R"({"action":"put","key":"learner","value":"\\\",\"learner\":true,\"to\":\"timers\""})");
+        const RecordedAction put = decode(
+            "{\"action\":\"put\",\"key\":\"learner\",\"value\":\"\\\\\\\",\\\"learner\\\":true,\\\"to\\\":"
+            "\\\"timers\\\"\"}");
         QVERIFY(put.kind == ActionKind::other && put.hasValue && !put.addsLearner && !put.targetsTimers);
         for (std::size_t size = 0; size < json.find("duplicate"); ++size)
             QVERIFY(!decode(json.substr(0, size)).duplicatesMessage);
@@ -370,7 +371,8 @@ private slots:
         };
         QCOMPARE(captionOf(R"({"action":"addNode","learner":false,"options":{"learner":true}})"),
                  std::string("The cluster gets a request to add a node"));
-        QCOMPARE(captionOf(R"({"action":"put","key":"killNode","value":"{\"action\":\"restoreCluster\"}"})"),
+        QCOMPARE(captionOf(
+                     "{\"action\":\"put\",\"key\":\"killNode\",\"value\":\"{\\\"action\\\":\\\"restoreCluster\\\"}\"}"),
                  captionOf(R"({"action":"put","key":"x","value":"1"})"));
         QCOMPARE(captionOf(R"({"action":"healLink","from":"timers","to":"n2"})"),
                  captionOf(R"({"action":"healLink","from":"n1","to":"n2"})"));
