@@ -5319,8 +5319,8 @@
         <translation>{0} 描述的是名为“{1}”的集群：请重命名它的目录，或者改正文件中的名称</translation>
     </message>
     <message>
-        <source>process {0} supervises cluster {1} but is not responding: stop the process with &apos;kill {0}&apos;, then start the cluster again</source>
-        <translation>进程 {0} 正在管理集群 {1}，但没有应答：请用“kill {0}”结束它，再重新启动集群</translation>
+        <source>process {0} supervises cluster {1} but is not responding. If it is suspended, resume it with &apos;kill -CONT {0}&apos;. Otherwise, run &apos;kill -KILL {0}&apos; and start the cluster again</source>
+        <translation>进程 {0} 正在管理集群 {1}，但没有应答。如果它被挂起，请用“kill -CONT {0}”恢复；否则请运行“kill -KILL {0}”，再重新启动集群</translation>
     </message>
     <message>
         <source>{1} needs port {0}, but another program is using that port: stop that program, then try again</source>

@@ -49,8 +49,9 @@ base::Result<ClusterSpec> specOf(const std::string& name) {
 base::Error unreachable(const std::string& name, const LockHolder& holder) {
     return base::sayError(base::Errc::timeout,
                           {RAFTARIUM_TEXT("Control",
-                                          "process {0} supervises cluster {1} but is not responding: stop the process "
-                                          "with 'kill {0}', then start the cluster again"),
+                                          "process {0} supervises cluster {1} but is not responding. If it is "
+                                          "suspended, resume it with 'kill -CONT {0}'. Otherwise, run 'kill -KILL {0}' "
+                                          "and start the cluster again"),
                            {holder.pid, name}});
 }
 

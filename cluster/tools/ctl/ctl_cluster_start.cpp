@@ -233,8 +233,11 @@ base::Status startDetached(const StartArguments& arguments) {
                          "; stop it with 'raftariumctl cluster stop --cluster " + arguments.create.name + "'\n");
         }
         if (::waitpid(*pid, nullptr, WNOHANG) == *pid) {
-            return base::Error{base::Errc::unavailable, "the supervisor exited: " + control::lastLine(log, *begin) +
-                                                            " (its output is in " + log + ")"};
+            std::string reason = control::lastLine(log, *begin);
+            if (constexpr std::string_view kPrefix = "Error: "; reason.starts_with(kPrefix))
+                reason.erase(0, kPrefix.size());
+            return base::Error{base::Errc::unavailable,
+                               "the supervisor exited: " + reason + " (its output is in " + log + ")"};
         }
         std::this_thread::sleep_for(std::chrono::milliseconds(20));
     }
