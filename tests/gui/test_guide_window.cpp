@@ -48,6 +48,18 @@ private slots:
             QCOMPARE(manual::translatedPage(page, "zh_CN"), QString(page));
     }
 
+    void theListScrollsToTheOpenPage() {
+        open();
+        openGuide();
+        const auto listTop = [this] { return named("guideContents")->property("contentY").toReal(); };
+        QTRY_VERIFY(named("guideContents")->property("overflows").toBool());
+        follow(manual::guidePages("en").last());
+        QVERIFY(listTop() > 0);
+        follow(manual::guidePages("en").first());
+        QCOMPARE(listTop(), 0);
+        close();
+    }
+
     void itReopensWhereItWasClosed() {
         open();
         openGuide();

@@ -95,6 +95,7 @@ ModalPopup {
         }
         ScrollPane {
             id: contents
+            objectName: "guideContents"
             y: back.height + Theme.gapLarge
             width: Math.min(15 * Theme.bodySize, 0.25 * parent.width)
             height: parent.height - y
@@ -116,6 +117,11 @@ ModalPopup {
                         selected: modelData === root.page
                         Accessible.name: title.text
                         onClicked: root.follow(modelData)
+                        onSelectedChanged: {
+                            const top = Math.max(contents.contentY, y + height - contents.height)
+                            if (selected)
+                                contents.scrollTo(Math.min(y, top))
+                        }
 
                         WrappedLabel {
                             id: title

@@ -62,6 +62,7 @@ void styleBlock(const QTextBlock& block, const QString& page, qreal width) {
         if (format.isImageFormat()) fitPicture(format, width);
         if (isCode || format.fontFixedPitch() || format.hasProperty(QTextFormat::FontFamilies)) {
             format.setFontFamilies({theme.mono()});
+            format.setFontStyleStrategy(QFont::PreferNoShaping);  // a ligature would show != as one symbol
             format.setBackground(theme.color().sunken);
         }
         format.clearProperty(QTextFormat::FontSizeAdjustment);
