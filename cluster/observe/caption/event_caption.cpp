@@ -1,7 +1,7 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This file chooses the fact of one event, and gives it its kind.
+// These functions turn one event into a CaptionFact, whose kind decides how it ranks against other captions.
 
 #include "cluster/observe/action_names.h"
 #include "cluster/observe/caption/caption_parts.h"
