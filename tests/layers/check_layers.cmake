@@ -51,7 +51,7 @@ set(ALLOW_load ${ALLOW_client} client)
 set(ALLOW_keys base telemetry observe client control inspect)
 set(ALLOW_evidence ${ALLOW_inspect} inspect node ${ALLOW_client} client)
 set(ALLOW_proxy ${ALLOW_evidence} evidence ${ALLOW_rpc} rpc)
-set(ALLOW_tools ${ALLOW_rpc} archive rpc evidence proxy inspect observe page client keys control schedule laboratory lesson exercise load)
+set(ALLOW_tools ${ALLOW_rpc} archive rpc evidence proxy inspect observe page client keys control schedule laboratory lesson exercise course load)
 set(ALLOW_gui base os clock archive telemetry observe page classroom inspect client keys control schedule laboratory lesson exercise course load vnc)
 
 # The groups of gui, lowest first. Each may include and import from itself and from those before it.
