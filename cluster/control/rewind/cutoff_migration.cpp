@@ -3,13 +3,11 @@
 
 #include "cluster/control/rewind/cutoff_migration.h"
 
-#include <utility>
-
 namespace raftarium::control {
 
-std::optional<base::Text> migrateCutoffReason(Cutoff::Reason stored) {
+std::optional<base::Text> migrateCutoffReason(int stored) {
     constexpr int kSnapshotTransfer = 3, kDefragmentation = 4;
-    switch (std::to_underlying(stored)) {
+    switch (stored) {
         case kSnapshotTransfer:
             return base::Text{RAFTARIUM_TEXT("Control", "the leader sent a snapshot"), {}};
         case kDefragmentation:

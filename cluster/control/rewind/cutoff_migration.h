@@ -4,13 +4,13 @@
 // This migration explains the cutoff reasons that are no longer produced, but whose numbers are in saved runs.
 #pragma once
 
-#include "cluster/control/rewind/past.h"
+#include "cluster/common/base/text.h"
 
 #include <optional>
 
 namespace raftarium::control {
 
 // Returns the text of a retired reason, and nothing for any other.
-std::optional<base::Text> migrateCutoffReason(Cutoff::Reason stored);
+std::optional<base::Text> migrateCutoffReason(int stored);
 
 }  // namespace raftarium::control

@@ -32,7 +32,7 @@ base::Text currentRunTitle(const Past& past, const Branch& comparedWith) {
 }
 
 base::Text cutoffText(Cutoff::Reason reason) {
-    if (auto migrated = migrateCutoffReason(reason)) return std::move(*migrated);
+    if (auto migrated = migrateCutoffReason(static_cast<int>(reason))) return std::move(*migrated);
     using enum Cutoff::Reason;
     switch (reason) {
         case membershipChange:
