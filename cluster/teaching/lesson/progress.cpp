@@ -4,7 +4,6 @@
 #include "cluster/teaching/lesson/progress.h"
 
 #include "cluster/common/base/coding.h"
-#include "cluster/teaching/lesson/progress_migration.h"
 
 #include <absl/strings/str_format.h>
 
@@ -106,13 +105,9 @@ Progress progressAt(const Lesson& lesson, const Position& position) {
     return progress;
 }
 
-Position positionIn(const Lesson& lesson, const std::function<Progress(const std::string& name)>& saved) {
-    using namespace saved_progress;
-    const Progress own = saved(lesson.name);
-    Position position{.done = own.done, .answers = {}};
-    // The lesson's own progress comes first, so its step is the one that counts.
-    for (const Progress& progress : own.steps ? std::vector{own} : migrateProgress(lesson, saved))
-        addProgress(lesson, progress, position);
+Position positionIn(const Lesson& lesson, const std::vector<Progress>& saved) {
+    Position position{.done = !saved.empty() && saved.front().done, .answers = {}};
+    for (const Progress& progress : saved) saved_progress::addProgress(lesson, progress, position);
     return position;
 }
 

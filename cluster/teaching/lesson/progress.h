@@ -7,7 +7,6 @@
 
 #include "cluster/teaching/lesson/run.h"
 
-#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -41,8 +40,7 @@ std::string stepFingerprint(const Step& step);      // of its caption; empty if 
 std::string questionFingerprint(const Step& step);  // of its question and choices
 
 Progress progressAt(const Lesson& lesson, const Position& position);
-// `saved` returns the progress that is stored under a lesson's name. A lesson also inherits that of the lessons which
-// were merged into it.
-Position positionIn(const Lesson& lesson, const std::function<Progress(const std::string& name)>& saved);
+// `saved` comes from migrateProgress(). Its first item is the lesson's own progress, whose step is the one that counts.
+Position positionIn(const Lesson& lesson, const std::vector<Progress>& saved);
 
 }  // namespace raftarium::lesson

@@ -134,12 +134,16 @@ Progress withFingerprints(Progress progress, const Lesson& lesson) {
 std::span<const EarlierLesson> firstEdition() { return kFirstEdition; }
 
 std::vector<Progress> migrateProgress(const Lesson& lesson, const std::function<Progress(const std::string&)>& saved) {
-    if (!lesson.builtIn) return {withFingerprints(saved(lesson.name), lesson)};
-    std::vector<Progress> migrated;
-    for (const EarlierLesson& earlier : kFirstEdition)
-        if (earlier.successor == lesson.name)
-            migrated.insert(earlier.name == lesson.name ? migrated.begin() : migrated.end(),
-                            withFingerprints(saved(std::string(earlier.name)), earlier));
+    const Progress own = saved(lesson.name);
+    if (own.steps) return {own};
+    std::vector<Progress> migrated{withFingerprints(own, lesson)};
+    for (const EarlierLesson& earlier : kFirstEdition) {
+        if (!lesson.builtIn || earlier.successor != lesson.name) continue;
+        if (earlier.name == lesson.name)
+            migrated.front() = withFingerprints(own, earlier);
+        else
+            migrated.push_back(withFingerprints(saved(std::string(earlier.name)), earlier));
+    }
     return migrated;
 }
 

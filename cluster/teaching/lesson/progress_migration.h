@@ -26,7 +26,7 @@ struct EarlierLesson {
 std::span<const EarlierLesson> firstEdition();
 
 // Returns the lesson's own progress with fingerprints, followed by that of the lessons that were merged into it.
-// `saved` returns the progress that is stored under a name.
+// Progress that already has fingerprints is returned alone. `saved` returns the progress that is stored under a name.
 std::vector<Progress> migrateProgress(const Lesson& lesson, const std::function<Progress(const std::string&)>& saved);
 
 }  // namespace raftarium::lesson

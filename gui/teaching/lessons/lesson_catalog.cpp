@@ -4,6 +4,7 @@
 #include "gui/teaching/lessons/lesson_catalog.h"
 
 #include "cluster/teaching/course/built_in.h"
+#include "cluster/teaching/lesson/progress_migration.h"
 #include "gui/teaching/lessons/lesson_text.h"
 
 #include <algorithm>
@@ -57,7 +58,8 @@ LessonRow LessonCatalog::describe(const lesson::Lesson& source) const {
 }
 
 lesson::Position LessonCatalog::positionIn(const lesson::Lesson& source) const {
-    return lesson::positionIn(source, [this](const std::string& name) { return m_progress.of(name); });
+    const auto saved = [this](const std::string& name) { return m_progress.of(name); };
+    return lesson::positionIn(source, lesson::migrateProgress(source, saved));
 }
 
 void LessonCatalog::saveProgress(const lesson::Lesson& source, const lesson::Position& position) {

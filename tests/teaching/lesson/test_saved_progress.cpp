@@ -23,7 +23,8 @@ Lesson lessonOf(const QStringList& steps) {
 }
 
 Position reopened(const Lesson& lesson, const std::string& savedName, const Progress& saved) {
-    return positionIn(lesson, [&](const std::string& name) { return name == savedName ? saved : Progress(); });
+    const auto stored = [&](const std::string& name) { return name == savedName ? saved : Progress(); };
+    return positionIn(lesson, migrateProgress(lesson, stored));
 }
 
 // Returns each answer as its question and the text of the chosen choice.
