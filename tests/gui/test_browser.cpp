@@ -190,8 +190,9 @@ private slots:
             named("commandSearch")->setProperty("text", QString::fromUtf8(query));
             press(Qt::Key_Return);
         };
-        for (const auto& [query, name] :
-             {std::pair{"预写日志", "write-ahead-log"}, {"租约", "leases"}, {"２.３", "leader-dies"}}) {
+        for (const auto& [query, name] : {std::pair{"预写日志", "write-ahead-log"},
+                                          {"租约", "leases"},
+                                          {"ｌｅａｄｅｒ－ｄｉｅｓ", "leader-dies"}}) {
             run(query);
             QCOMPARE(m_lessons->name(), name);
             m_lessons->leave();
