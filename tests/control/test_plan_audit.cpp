@@ -1,7 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// These tests show that each audit of a write plan can fail. The tests in tests/control/plan run the audits on real plans.
+// These tests show that each audit of a write plan can fail. The tests in tests/control/plan run the audits on real
+// plans.
 #include "cluster/control/plan/plan_audit.h"
 #include "tests/runner/test_class.h"
 

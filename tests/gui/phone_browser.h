@@ -16,7 +16,8 @@ namespace raftarium::gui {
 class PhoneBrowser {
 public:
     explicit PhoneBrowser(const QString& language) {
-        m_process.start(test::buildPath("tests/python3"), {"-B", test::sourcePath("tests/web/page/phone.py"), language});
+        m_process.start(test::buildPath("tests/python3"),
+                        {"-B", test::sourcePath("tests/web/page/phone.py"), language});
     }
     ~PhoneBrowser() {
         m_process.closeWriteChannel();

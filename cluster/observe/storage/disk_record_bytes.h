@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// This function splits the first bytes of a WAL record into fields (see cluster/server/storage/FORMATS.md). The bytes can end
-// anywhere, because telemetry carries only the head of a record and redaction shortens it further.
+// This function splits the first bytes of a WAL record into fields (see cluster/server/storage/FORMATS.md). The bytes
+// can end anywhere, because telemetry carries only the head of a record and redaction shortens it further.
 #pragma once
 
 #include "cluster/observe/event.h"

@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// CourseCatalog gives QML the built-in course (cluster/teaching/course) in the app's language, and searches it. Items are
-// identified by keys such as "lesson/election". The course is not read until something asks for it.
+// CourseCatalog gives QML the built-in course (cluster/teaching/course) in the app's language, and searches it. Items
+// are identified by keys such as "lesson/election". The course is not read until something asks for it.
 #pragma once
 
 #include "gui/teaching/browser/course_rows.h"

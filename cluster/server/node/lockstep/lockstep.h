@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 // SPDX-FileCopyrightText: The Raftarium authors
 
-// Lockstep is the extra state of a node whose turns the supervisor schedules (cluster/common/clock/README.md). Between turns,
-// the node only collects inputs here and serves observers. loop/loop_lockstep.cpp decides when a turn is due.
+// Lockstep is the extra state of a node whose turns the supervisor schedules (cluster/common/clock/README.md). Between
+// turns, the node only collects inputs here and serves observers. loop/loop_lockstep.cpp decides when a turn is due.
 #pragma once
 
 #include "cluster/server/node/lockstep/lockstep_transport.h"
