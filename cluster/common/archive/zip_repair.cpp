@@ -19,7 +19,8 @@ RepairedZip mapPrivately(const std::string& path) {
     if (file < 0) return {};
     struct stat info{};
     const std::size_t size = ::fstat(file, &info) == 0 ? static_cast<std::size_t>(info.st_size) : 0;
-    void* const bytes = ::mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_NORESERVE, file, 0);
+    void* const bytes =
+        size > 0 ? ::mmap(nullptr, size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_NORESERVE, file, 0) : MAP_FAILED;
     ::close(file);
     if (bytes == MAP_FAILED) return {};
     return {{static_cast<char*>(bytes), [size](char* mapped) { ::munmap(mapped, size); }}, size};
