@@ -112,7 +112,7 @@ ModalPopup {
 
                         required property string modelData
 
-                        width: contents.width
+                        width: contents.innerWidth
                         height: title.height + 2 * Theme.gap
                         selected: modelData === root.page
                         Accessible.name: title.text
