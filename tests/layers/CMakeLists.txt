@@ -11,7 +11,7 @@ raftarium_test(layers_check_fails COMMAND ${CMAKE_COMMAND} -DROOT=${CMAKE_CURREN
   -P ${CMAKE_CURRENT_SOURCE_DIR}/check_layers.cmake)
 set_tests_properties(layers layers_check_fails PROPERTIES LABELS unit)
 set_tests_properties(layers_check_fails PROPERTIES
-  PASS_REGULAR_EXPRESSION "gateway.h includes[^:]*: a service's[ \n]+header.*include[^:]*wal.h:[ \n]+layer raft must[ \n]+not[^:]*storage.*includes thread: layer raft is pure.*tests/server/raft/test_call.cpp includes gRPC")
+  PASS_REGULAR_EXPRESSION "gateway.h includes[^:]*: a[ \n]+service's[ \n]+header.*include[^:]*wal.h:[ \n]+layer raft must[ \n]+not[^:]*storage.*includes thread: layer raft is pure.*tests/server/raft/test_call.cpp includes gRPC")
 raftarium_test(groups_check_fails COMMAND ${CMAKE_COMMAND} -DROOT=${CMAKE_CURRENT_SOURCE_DIR}/bad
   -P ${CMAKE_CURRENT_SOURCE_DIR}/check_layers.cmake)
 set_tests_properties(groups_check_fails PROPERTIES LABELS unit PASS_REGULAR_EXPRESSION
