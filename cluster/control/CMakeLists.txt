@@ -8,5 +8,4 @@ file(GLOB_RECURSE sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}
 list(JOIN libraries | libraries)
 list(FILTER sources EXCLUDE REGEX "^(${libraries})/")
 raftarium_layer(control PRECOMPILED messages SOURCES ${sources}
-  COLD [^/]*$ action/ chaos/ connect/ given/ join/ requests/ rewind/situation socket/ spec/ supervisor/ turns/
   DEPS raftarium_archive raftarium_client raftarium_os raftarium_tls nlohmann_json::nlohmann_json absl::strings absl::str_format absl::time OpenSSL::Crypto Threads::Threads)
